@@ -17,15 +17,13 @@
 
 enum { TIMEOUT_MS = 30000 };
 
-static struct derrno_budget budget;
 static uint32_t facts; // what is true of every request to this server
 
 // Only the first connection needs a retry loop. After that, nats.c reconnects automatically.
 static natsConnection *connect_to(const char *url) {
     natsConnection *nc = NULL;
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS, .operation = DERRNO_OP_NEW_SESSION,
-                 .budget = &budget) {
+    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS, .operation = DERRNO_OP_NEW_SESSION) {
         derrno_retry_report(&retry, derrno_from_nats_connect(natsConnection_ConnectTo(&nc, url)));
     }
     if (derrno_retry_outcome(&retry) != DERRNO_DONE) {
@@ -55,8 +53,7 @@ static void publish(natsConnection *nc, jsCtx *js, const char *subject, const ch
     jsPubOptions options = {.MaxWait = 1000, .MsgId = id};
     struct derrno_retry retry;
     DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS,
-                 .operation = id ? DERRNO_OP_UNIQUE : DERRNO_OP_WRITE, .facts = facts,
-                 .budget = &budget) {
+                 .operation = id ? DERRNO_OP_UNIQUE : DERRNO_OP_WRITE, .facts = facts) {
         // nats.c would buffer the message, and could deliver it after the duplicate window.
         if (natsConnection_IsReconnecting(nc)) {
             derrno_retry_report_unsent(&retry,

@@ -14,7 +14,6 @@ struct node {
     char path[200], value[200];
 };
 
-static struct derrno_budget budget;
 static const char *servers;
 static zhandle_t *zh;
 
@@ -33,7 +32,7 @@ static void ignore(int result, const char *path, const void *data) {
     (void)result, (void)path, (void)data;
 }
 
-// The loop calls this if a create is rejected after an earlier attempt got no response.
+// The loop calls this if a create is rejected, or if the last attempt got no response.
 static enum derrno_verification has_our_value(const struct derrno_retry *retry, void *arg) {
     const struct node *node = arg;
     char found[256];
@@ -59,7 +58,7 @@ static enum derrno_verification has_our_value(const struct derrno_retry *retry, 
 static void create(struct node *node) {
     struct derrno_retry retry;
     DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_UNIQUE | DERRNO_OP_NEW_SESSION,
-                 .budget = &budget, .verify = has_our_value, .arg = node) {
+                 .verify = has_our_value, .arg = node) {
         renew_session();
         struct derrno_status code = DERRNO_ZOOKEEPER_CALL(
             zh, zoo_create(zh, node->path, node->value, (int)strlen(node->value),

@@ -34,7 +34,6 @@ verify: setup-verify ## run all other tests: other servers, upstream checks, all
 	$(TEST) -p derrno --all-features || failed="$$failed core"; \
 	$(TEST) -p derrno-cli --all-features || failed="$$failed cli"; \
 	$(TEST) -p derrno-site || failed="$$failed site"; \
-	$(TEST) -p derrno-storm --release || failed="$$failed storm"; \
 	test -z "$$failed" || { echo "make verify: failed:$$failed" >&2; exit 1; }
 
 compare: ## list the new, removed and renamed codes of SYSTEM, in its pinned packages or in the checkout SOURCE

@@ -175,6 +175,16 @@ func TestRequestFactsApplyToEachAttempt(t *testing.T) {
 	}
 }
 
+func TestACopyOfAStartedRequestDoesNotSend(t *testing.T) {
+	sent := 0
+	original := Request{Send: func() error { sent++; return refused }}
+	original.Attempt()
+	copied := original
+	if !InDoubt(copied.Attempt()) || copied.Pending() || sent != 1 || !original.Pending() {
+		t.Error(sent, copied.Err())
+	}
+}
+
 var sink Verdict
 
 func BenchmarkLookup(b *testing.B) {

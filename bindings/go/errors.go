@@ -19,7 +19,7 @@ func FromError(err error, facts ...Facts) Status {
 	if err == nil {
 		return Status{}
 	}
-	all := causes(err, union(facts))
+	all := causes(err, call{facts: union(facts)})
 	worst := slices.MaxFunc(all, func(a, b Status) int { return a.rank() - b.rank() })
 	for _, s := range all {
 		if s.Verdict != worst.Verdict {
@@ -57,7 +57,7 @@ func (w *wrapped) Unwrap() error { return w.error }
 
 func (w *wrapped) Is(target error) bool {
 	kind, ok := target.(Kind)
-	return ok && slices.ContainsFunc(causes(w, 0), func(s Status) bool { return s.Kind() == kind })
+	return ok && slices.ContainsFunc(causes(w, call{}), func(s Status) bool { return s.Kind() == kind })
 }
 
 func union(facts []Facts) (all Facts) {
@@ -68,13 +68,13 @@ func union(facts []Facts) (all Facts) {
 }
 
 // causes returns a status for each innermost error. There is at least one, and none is a success.
-func causes(err error, facts Facts) (all []Status) {
+func causes(err error, c call) (all []Status) {
 	defer func() {
 		if recover() != nil { // a nil pointer, a cycle, or a client whose types have changed
-			all = []Status{{Verdict: unknown.given(facts)}}
+			all = []Status{{Verdict: unknown.given(c.facts)}}
 		}
 	}()
-	return call{facts: facts}.walk(err)
+	return c.walk(err)
 }
 
 const maxDepth = 1000
@@ -86,6 +86,8 @@ type call struct {
 	doubt   Doubt  // added by the wrappers
 	context uint16 // of an errno
 	depth   int
+
+	isTransaction bool // the attempt is a whole transaction
 }
 
 func (c call) walk(err error) (all []Status) {
@@ -166,6 +168,9 @@ func (c call) status(err error) Status {
 		v = v.withDoubt(added)
 	} else if added != 0 {
 		v = v.withDoubt(v.risk() | added)
+	}
+	if c.isTransaction && c.facts&BeforeCommit != 0 { // only a commit can apply the attempt
+		v = v.withDoubt(0)
 	}
 	if m.EndsSession {
 		v = v&^lostMask | Verdict(LostSession)<<lostShift

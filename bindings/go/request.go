@@ -9,24 +9,30 @@ import (
 // A Request makes the attempts of one request, and remembers whether any of them is in doubt. It
 // never waits: call [Request.Attempt] from a loop or a retry library, and return [Request.Err].
 //
-// Do not change or copy a Request after its first attempt, or use it concurrently.
+// Do not change a Request after its first attempt, or use it concurrently. A copy that is made
+// after the first attempt refuses to send, and is in doubt.
 type Request struct {
 	// Operation says what a second copy of the request would do. The default is OpWrite.
 	Operation Operation
 	// Facts must be true of every attempt. Use Wrap for a fact about one error, such as NotSent.
 	Facts Facts
 	// Send sends the request once. It is required.
+	//
+	// With OpTransaction, Wrap the error of a statement that precedes the commit with BeforeCommit.
+	// The attempt was then not applied. Send must roll back or close the connection before it returns.
 	Send func() error
 	// Verify, if set, checks whether a write in doubt was applied. It is called instead of Send
-	// when the write cannot be resent. It is invalid for OpRead and OpSeveralSteps.
+	// when the write cannot be resent, or when the key of an OpUnique request is rejected, so
+	// calling again with the same key succeeds. It is invalid for OpRead and OpSeveralSteps.
 	Verify func() (Verification, error)
 	// DedupWindow is how long the server remembers the key of an OpUnique request. A write in doubt
-	// is resent only during the first half of it. Zero means two minutes, as in JetStream.
+	// is resent only during the first half of it. If it is zero, resends stop after one minute.
 	DedupWindow time.Duration
 
 	history
 	last       error
 	doubtSince time.Time
+	self       *Request // detects a copy
 }
 
 // A Verification says whether a write in doubt was applied.
@@ -43,6 +49,7 @@ const defaultDedupWindow = 2 * time.Minute
 var (
 	errNoResult = errors.New("derrno: no attempt has finished")
 	errReused   = errors.New("derrno: the request is already done; create one for each write")
+	errCopied   = errors.New("derrno: the request was copied after an attempt; use a pointer")
 )
 
 // Attempt calls Send if that is safe, or else Verify if that can help, and returns [Request.Err].
@@ -56,7 +63,9 @@ func (r *Request) Attempt() error {
 	}
 	switch mistake := r.mistake(); {
 	case r.step == done: // Err must not report the first write's success for a second write
-		r.history, r.last = history{stopped, DoubtUnknown, stopInvalid}, errReused
+		r.history, r.last = history{step: stopped, doubt: DoubtUnknown, obstacle: stopInvalid}, errReused
+	case r.self != nil && r.self != r: // the original may have sent it again
+		r.history, r.last = history{step: stopped, doubt: DoubtUnknown, obstacle: stopInvalid}, errCopied
 	case mistake != "":
 		r.step, r.obstacle, r.last = stopped, stopInvalid, errors.New("derrno: "+mistake)
 	case r.doubt == 0:
@@ -65,13 +74,14 @@ func (r *Request) Attempt() error {
 		r.obstacle = stopDedupWindow
 		r.decide()
 	}
+	r.self = r
 	switch r.step {
 	case send, resume:
 		r.step = sending // stays if Send panics
 		if r.last = r.Send(); r.last == nil {
 			r.step = done
 		} else {
-			r.failed(causes(r.last, r.Facts))
+			r.failed(causes(r.last, call{facts: r.Facts, isTransaction: r.Operation&OpTransaction != 0}))
 		}
 	case verify:
 		answer, err := r.Verify()

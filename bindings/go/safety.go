@@ -31,6 +31,9 @@ type history struct {
 	step     step
 	doubt    Doubt      // why some attempt may have been applied
 	obstacle stopReason // why no further attempt may be made, regardless of doubt
+
+	// An earlier call with the same key can have caused a rejection, and Verify has not answered.
+	keyWasRejected bool
 }
 
 // mistake returns what is wrong with the request's fields, or "" if they are valid.
@@ -72,6 +75,9 @@ func (r *Request) failed(causes []Status) {
 		if r.Operation&OpRead == 0 {
 			r.doubt |= s.risk()
 		}
+		if r.Operation&OpUnique != 0 && r.Verify != nil && s.mayBeOwnWrite() {
+			r.keyWasRejected = true
+		}
 		if r.obstacle == "" {
 			r.obstacle = s.obstacle(r.Operation)
 		}
@@ -83,23 +89,28 @@ func (r *Request) failed(causes []Status) {
 }
 
 func (r *Request) verified(answer Verification, failure Verdict) {
-	switch {
-	case failure.losesSession(r.Operation):
+	if failure.losesSession(r.Operation) {
 		r.obstacle = stopSessionLost
+	}
+	switch {
+	case failure.Kind() == KindNotFound: // many clients report a missing key as an error
 	case failure != 0:
+		return
 	case answer == Found:
 		r.step = done
+		return
 	case answer == RuledOut:
 		r.doubt = 0
-		r.decide()
 	}
+	r.keyWasRejected = false
+	r.decide()
 }
 
 func (r *Request) decide() {
 	switch {
 	case r.obstacle == "" && (r.doubt == 0 || r.Operation&(OpIdempotent|OpUnique) != 0):
 		r.step = send
-	case r.doubt != 0 && r.Verify != nil:
+	case r.doubt != 0 && r.Verify != nil, r.keyWasRejected:
 		r.step = verify
 	case r.obstacle == "":
 		r.step, r.obstacle = stopped, stopNotIdempotent
@@ -119,7 +130,18 @@ func (r *Request) reasons() Doubt {
 	if isResumed && r.last == nil {
 		return DoubtEarlierCopy
 	}
+	if r.keyWasRejected {
+		return r.doubt | DoubtEarlierCopy
+	}
 	return r.doubt
+}
+
+// mayBeOwnWrite reports whether an earlier copy of the request can cause this failure.
+func (v Verdict) mayBeOwnWrite() bool {
+	return slices.Contains([]Kind{
+		KindConstraint, KindNotFound, KindAlreadyExists, KindFailedPrecondition, KindConflict,
+		KindAborted, KindFenced, KindOutOfSequence,
+	}, v.Kind())
 }
 
 // obstacle returns why this failure must not be retried even if it was not applied.

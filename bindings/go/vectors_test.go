@@ -118,7 +118,10 @@ func registerScripted(t *testing.T) {
 	}, domain)
 }
 
-const ruledOutEvent = -3
+const (
+	ruledOutEvent = -3
+	factsShift    = 32
+)
 
 var (
 	answers   = map[int64]Verification{-1: Found, -2: NotFound, ruledOutEvent: RuledOut}
@@ -132,11 +135,13 @@ var (
 // replay makes an attempt for each event, and describes the state as the Rust test does.
 func replay(r Request, canVerify bool, events []int64) string {
 	var event int64
+	r.self = nil // this copy is deliberate
 	result := func() (Verification, error) {
 		if event < 0 {
 			return answers[event], nil
 		}
-		return Found, scripted(event) // an answer that comes with an error must be ignored
+		// An answer that comes with an error must be ignored.
+		return Found, Wrap(scripted(event), Facts(event>>factsShift))
 	}
 	r.Send = func() error { _, err := result(); return err }
 	if canVerify {

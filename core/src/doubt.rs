@@ -134,7 +134,8 @@ flags! { Facts: u16 {
     /// A single server holds the only copy of the data. Clears [`Doubt::OTHER_REPLICA`].
     4 UNREPLICATED "unreplicated"
     /// The request is a statement inside an open transaction, and does not commit it, explicitly or
-    /// implicitly. Clears [`Doubt::COMMIT`].
+    /// implicitly. Clears [`Doubt::COMMIT`], and in a retry loop around the
+    /// [whole transaction](crate::Operation::transaction), every reason.
     8 BEFORE_COMMIT "before_commit"
     /// The client resends requests by itself and reports only the last error, as Curator and
     /// go-dqlite's `DB.Exec` do. Adds [`Doubt::EARLIER_COPY`].

@@ -1,6 +1,5 @@
 //! Error kinds, their families, and the defaults for each kind.
 
-use crate::health::Health;
 use crate::parse_error::ParseError;
 use crate::projection::{Errno, Grpc};
 use crate::vocabulary::{Advice, Effect, Lost, Severity};
@@ -82,13 +81,11 @@ struct KindRow {
     effect: Effect,
     severity: Severity,
     lost: Lost,
-    health: Health,
-    may_be_own_write: bool,
 }
 
 macro_rules! kinds {
     ($($(#[$doc:meta])* $number:literal $ident:ident $name:literal {
-        family: $family:ident, health: $health:ident, $(may_be_own_write: $own_write:literal,)?
+        family: $family:ident,
         advice: $advice:ident, effect: $effect:ident, severity: $severity:ident, lost: $lost:ident,
         grpc: $grpc:ident, http: $http:literal, errno: $errno:ident,
     })*) => {
@@ -118,22 +115,20 @@ macro_rules! kinds {
             effect: Effect::$effect,
             severity: Severity::$severity,
             lost: Lost::$lost,
-            health: Health::$health,
-            may_be_own_write: false $(|| $own_write)?,
         }),*];
         // A kind's number is its index in the list.
         const _: () = { $(assert!(Kind::ALL[$number].0 == $number, $name);)* };
     };
 }
 
-// For each kind: its group and what it tells the retry loop; the defaults for its rows; and its
+// For each kind: its group; the defaults for its rows; and its
 // closest equivalents in other error schemes.
 #[rustfmt::skip]
 kinds! {
     /// The operation succeeded. This includes notices, and results such as "row", "done" and
     /// "nothing to do".
     0 OK "ok" {
-        family: NONE, health: Healthy,
+        family: NONE,
         advice: NONE, effect: NONE, severity: INFO, lost: NOTHING,
         grpc: OK, http: 200, errno: OK,
     }
@@ -141,7 +136,7 @@ kinds! {
     ///
     /// If a peer reports an internal bug, the kind is [`INTERNAL`](Kind::INTERNAL).
     1 UNKNOWN "unknown" {
-        family: NONE, health: NoSignal,
+        family: NONE,
         advice: STOP, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNKNOWN, http: 500, errno: EIO,
     }
@@ -151,13 +146,13 @@ kinds! {
     /// [`FAILED_PRECONDITION`](Kind::FAILED_PRECONDITION). If the peer's response cannot be parsed,
     /// it is [`PROTOCOL`](Kind::PROTOCOL).
     2 INVALID_ARGUMENT "invalid_argument" {
-        family: REQUEST, health: Healthy,
+        family: REQUEST,
         advice: FIX_REQUEST, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INVALID_ARGUMENT, http: 400, errno: EINVAL,
     }
     /// An offset or index is outside the range that currently exists.
     3 OUT_OF_RANGE "out_of_range" {
-        family: REQUEST, health: Healthy,
+        family: REQUEST,
         advice: FIX_REQUEST, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: OUT_OF_RANGE, http: 416, errno: ERANGE,
     }
@@ -165,25 +160,25 @@ kinds! {
     ///
     /// For a limit on a count or a total, the kind is [`QUOTA_EXCEEDED`](Kind::QUOTA_EXCEEDED).
     4 TOO_LARGE "too_large" {
-        family: REQUEST, health: Healthy,
+        family: REQUEST,
         advice: FIX_REQUEST, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INVALID_ARGUMENT, http: 413, errno: EMSGSIZE,
     }
     /// The application violated the API's contract. This is a bug in the caller, not bad data.
     5 MISUSE "misuse" {
-        family: REQUEST, health: NoSignal,
+        family: REQUEST,
         advice: STOP, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 500, errno: EPERM,
     }
     /// The write violates a constraint, such as a unique key, a check or a foreign key.
     6 CONSTRAINT "constraint" {
-        family: REQUEST, health: Healthy, may_be_own_write: true,
+        family: REQUEST,
         advice: FIX_REQUEST, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 422, errno: EDOM,
     }
     /// The feature is not implemented, is disabled, or requires a different version.
     7 UNSUPPORTED "unsupported" {
-        family: REQUEST, health: Healthy,
+        family: REQUEST,
         advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNIMPLEMENTED, http: 501, errno: ENOTSUP,
     }
@@ -192,31 +187,31 @@ kinds! {
     /// If the caller is authenticated but not authorized, the kind is
     /// [`PERMISSION_DENIED`](Kind::PERMISSION_DENIED).
     8 UNAUTHENTICATED "unauthenticated" {
-        family: ACCESS, health: Healthy,
+        family: ACCESS,
         advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNAUTHENTICATED, http: 401, errno: EACCES,
     }
     /// The caller is authenticated, but is not allowed to perform the operation.
     9 PERMISSION_DENIED "permission_denied" {
-        family: ACCESS, health: Healthy,
+        family: ACCESS,
         advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: PERMISSION_DENIED, http: 403, errno: EPERM,
     }
     /// A secure connection is required, is not available, or could not be established.
     10 TLS "tls" {
-        family: ACCESS, health: NoSignal,
+        family: ACCESS,
         advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNAVAILABLE, http: 502, errno: ECONNABORTED,
     }
     /// The requested object does not exist or was deleted.
     11 NOT_FOUND "not_found" {
-        family: STATE, health: Healthy, may_be_own_write: true,
+        family: STATE,
         advice: FIX_REQUEST, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: NOT_FOUND, http: 404, errno: ENOENT,
     }
     /// The object being created or registered already exists.
     12 ALREADY_EXISTS "already_exists" {
-        family: STATE, health: Healthy, may_be_own_write: true,
+        family: STATE,
         advice: FIX_REQUEST, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: ALREADY_EXISTS, http: 409, errno: EEXIST,
     }
@@ -225,69 +220,69 @@ kinds! {
     ///
     /// If the condition will clear on its own, the kind is [`BUSY`](Kind::BUSY).
     13 FAILED_PRECONDITION "failed_precondition" {
-        family: STATE, health: Healthy, may_be_own_write: true,
+        family: STATE,
         advice: FIX_REQUEST, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 400, errno: ENOTEMPTY,
     }
     /// The target of a write is read-only.
     14 READ_ONLY "read_only" {
-        family: STATE, health: Healthy,
+        family: STATE,
         advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 405, errno: EROFS,
     }
     /// A concurrent change caused a compare-and-set, snapshot or serialization conflict.
     15 CONFLICT "conflict" {
-        family: STATE, health: Healthy, may_be_own_write: true,
+        family: STATE,
         advice: REDO, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: ABORTED, http: 409, errno: ESTALE,
     }
     /// A lock or another running operation is blocking the request. The same request can succeed
     /// later.
     16 BUSY "busy" {
-        family: STATE, health: Healthy,
+        family: STATE,
         advice: BACKOFF, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 423, errno: EBUSY,
     }
     /// The operation was rolled back or skipped, because another part of the request failed or the
     /// application aborted it.
     17 ABORTED "aborted" {
-        family: STATE, health: Healthy, may_be_own_write: true,
+        family: STATE,
         advice: REDO, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: ABORTED, http: 409, errno: ECANCELED,
     }
     /// A newer epoch or owner has superseded the caller, which must stop.
     18 FENCED "fenced" {
-        family: STATE, health: Healthy, may_be_own_write: true,
+        family: STATE,
         advice: STOP, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 409, errno: EOWNERDEAD,
     }
     /// Numbered requests or messages are missing, reordered or duplicated.
     19 OUT_OF_SEQUENCE "out_of_sequence" {
-        family: STATE, health: Healthy, may_be_own_write: true,
+        family: STATE,
         advice: RECONNECT, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: ABORTED, http: 409, errno: EILSEQ,
     }
     /// The server no longer recognizes the session, cursor, writer or batch.
     20 SESSION_EXPIRED "session_expired" {
-        family: STATE, health: Healthy,
+        family: STATE,
         advice: RECONNECT, effect: NOT_APPLIED, severity: ERROR, lost: SESSION,
         grpc: FAILED_PRECONDITION, http: 410, errno: EIDRM,
     }
     /// The caller's cached schema or routing information is out of date.
     21 STALE_METADATA "stale_metadata" {
-        family: STATE, health: Healthy,
+        family: STATE,
         advice: REFRESH, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 421, errno: ESTALE,
     }
     /// The node is running, but is not the leader.
     22 NOT_LEADER "not_leader" {
-        family: CLUSTER, health: Healthy,
+        family: CLUSTER,
         advice: REFRESH, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 421, errno: EAGAIN,
     }
     /// The cluster currently has no leader.
     23 NO_LEADER "no_leader" {
-        family: CLUSTER, health: NoLeader,
+        family: CLUSTER,
         advice: REFRESH, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 503, errno: EAGAIN,
     }
@@ -296,86 +291,86 @@ kinds! {
     /// The next leader may still apply the request. If the node rejected the request without
     /// processing it, the kind is [`NOT_LEADER`](Kind::NOT_LEADER).
     24 LEADERSHIP_LOST "leadership_lost" {
-        family: CLUSTER, health: NoLeader,
+        family: CLUSTER,
         advice: REFRESH, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNAVAILABLE, http: 503, errno: EOWNERDEAD,
     }
     /// Too few replicas or peers are available or in sync.
     25 NO_QUORUM "no_quorum" {
-        family: CLUSTER, health: NoLeader,
+        family: CLUSTER,
         advice: BACKOFF, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNAVAILABLE, http: 503, errno: EAGAIN,
     }
     /// No server is reachable, or the server is starting, draining, offline or shutting down.
     26 UNAVAILABLE "unavailable" {
-        family: LINK, health: Unreachable,
+        family: LINK,
         advice: BACKOFF, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 503, errno: ECONNREFUSED,
     }
     /// An established connection was lost.
     27 CONNECTION_LOST "connection_lost" {
-        family: LINK, health: Unreachable,
+        family: LINK,
         advice: RECONNECT, effect: MAYBE_APPLIED, severity: WARNING, lost: LINK,
         grpc: UNAVAILABLE, http: 502, errno: ECONNRESET,
     }
     /// The local handle is closed, closing or draining.
     28 CLOSED "closed" {
-        family: LINK, health: NoSignal,
+        family: LINK,
         advice: RECONNECT, effect: NOT_APPLIED, severity: WARNING, lost: HANDLE,
         grpc: FAILED_PRECONDITION, http: 503, errno: ENOTCONN,
     }
     /// No response arrived in time.
     29 TIMEOUT "timeout" {
-        family: LINK, health: TimedOut,
+        family: LINK,
         advice: BACKOFF, effect: MAYBE_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: DEADLINE_EXCEEDED, http: 504, errno: ETIMEDOUT,
     }
     /// The operation was cancelled.
     30 CANCELLED "cancelled" {
-        family: LINK, health: NoSignal,
+        family: LINK,
         advice: STOP, effect: MAYBE_APPLIED, severity: INFO, lost: NOTHING,
         grpc: CANCELLED, http: 499, errno: ECANCELED,
     }
     /// The request rate or the amount of work in flight is too high. The condition is temporary.
     31 THROTTLED "throttled" {
-        family: CAPACITY, health: Overloaded,
+        family: CAPACITY,
         advice: BACKOFF, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: RESOURCE_EXHAUSTED, http: 429, errno: EAGAIN,
     }
     /// A configured limit on a count or a size was reached. The condition persists until someone
     /// intervenes.
     32 QUOTA_EXCEEDED "quota_exceeded" {
-        family: CAPACITY, health: Healthy,
+        family: CAPACITY,
         advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: RESOURCE_EXHAUSTED, http: 429, errno: EDQUOT,
     }
     /// A resource such as memory, disk space or file descriptors is exhausted.
     33 EXHAUSTED "exhausted" {
-        family: CAPACITY, health: Overloaded,
+        family: CAPACITY,
         advice: BACKOFF, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: RESOURCE_EXHAUSTED, http: 507, errno: ENOSPC,
     }
     /// A storage or file operation failed.
     34 IO "io" {
-        family: FAULT, health: Unreachable,
+        family: FAULT,
         advice: STOP, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INTERNAL, http: 500, errno: EIO,
     }
     /// Stored or received data failed an integrity check.
     35 CORRUPT "corrupt" {
-        family: FAULT, health: NoSignal,
+        family: FAULT,
         advice: STOP, effect: NOT_APPLIED, severity: FATAL, lost: NOTHING,
         grpc: DATA_LOSS, http: 500, errno: EBADMSG,
     }
     /// The peer's framing or encoding is invalid.
     36 PROTOCOL "protocol" {
-        family: FAULT, health: Unreachable,
+        family: FAULT,
         advice: STOP, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INTERNAL, http: 502, errno: EPROTO,
     }
     /// The peer or a library encountered an internal error, comparable to HTTP status 500.
     37 INTERNAL "internal" {
-        family: FAULT, health: Unreachable,
+        family: FAULT,
         advice: STOP, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INTERNAL, http: 500, errno: ENOTRECOVERABLE,
     }
@@ -464,24 +459,22 @@ impl Kind {
         self.row().errno
     }
 
-    /// Returns the server health indicated by an error of this kind.
-    #[doc(hidden)]
-    #[must_use]
-    pub const fn health(self) -> Health {
-        self.retry_columns().0
-    }
-
     /// Returns whether an earlier attempt of the same request can cause this kind of error. For
     /// example, retrying a create request whose response was lost fails with "already exists".
     #[doc(hidden)]
     #[must_use]
     pub const fn may_be_own_write(self) -> bool {
-        self.retry_columns().1
-    }
-
-    const fn retry_columns(self) -> (Health, bool) {
-        let number = self.0 as usize;
-        RETRY_COLUMNS[if number < ROWS.len() { number } else { 1 }]
+        matches!(
+            self,
+            Kind::CONSTRAINT
+                | Kind::NOT_FOUND
+                | Kind::ALREADY_EXISTS
+                | Kind::FAILED_PRECONDITION
+                | Kind::CONFLICT
+                | Kind::ABORTED
+                | Kind::FENCED
+                | Kind::OUT_OF_SEQUENCE
+        )
     }
 
     pub(crate) const fn defaults(self) -> (Advice, Effect, Severity, Lost) {
@@ -508,18 +501,6 @@ const DEFAULTS: &[(Advice, Effect, Severity, Lost)] = &{
         i += 1;
     }
     defaults
-};
-
-/// The fields that the retry engine reads. Like `DEFAULTS`, they are stored separately to avoid
-/// linking all of `ROWS`.
-const RETRY_COLUMNS: &[(Health, bool)] = &{
-    let mut columns = [(Health::NoSignal, false); ROWS.len()];
-    let mut i = 0;
-    while i < ROWS.len() {
-        columns[i] = (ROWS[i].health, ROWS[i].may_be_own_write);
-        i += 1;
-    }
-    columns
 };
 
 impl core::fmt::Display for Kind {

@@ -91,7 +91,6 @@ mod doubt;
 mod fields;
 #[rustfmt::skip]
 mod generated;
-mod health;
 mod http_fallback;
 mod kind;
 pub mod log;
@@ -265,7 +264,6 @@ pub mod codes {
 /// For derrno's own crates and generated code. Nothing here is covered by semantic versioning.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::health::Health;
     pub use crate::http_fallback::http_fallback;
     pub use crate::lookup::classify;
     pub use crate::projection::{Errno, Grpc};

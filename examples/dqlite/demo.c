@@ -146,6 +146,10 @@ struct writer {
     long stall_ms[MAX_FAULTS]; // for each fault, the longest time between two successful writes
 };
 
+static enum derrno_outcome insert_with_key(struct client *client, int id) {
+    return insert(client, id, false);
+}
+
 static struct writer writers[WRITERS] = {
     {.name = "retry every error", .database = "naive", .insert = insert_naively},
     {.name = "careful, by hand", .database = "careful", .insert = insert_carefully},
@@ -155,7 +159,7 @@ static struct writer writers[WRITERS] = {
      .uses_derrno = true},
     {.name = "derrno with a key",
      .database = "keyed",
-     .insert = insert,
+     .insert = insert_with_key,
      .uses_derrno = true,
      .has_key = true},
 };

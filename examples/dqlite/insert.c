@@ -11,8 +11,6 @@ const char SCHEMA[] = "CREATE TABLE IF NOT EXISTS orders (id INTEGER PRIMARY KEY
                       "CREATE TRIGGER IF NOT EXISTS too_late BEFORE INSERT ON orders"
                       " WHEN NEW.id IN settled BEGIN SELECT RAISE(ABORT, 'too late'); END";
 
-static struct derrno_budget budget; // shared by all requests to the cluster
-
 struct order {
     struct client *client;
     int id;
@@ -47,12 +45,13 @@ static enum derrno_verification settle(const struct derrno_retry *retry, void *a
     return DERRNO_UNREACHABLE;
 }
 
-enum derrno_outcome insert(struct client *client, int id) {
+enum derrno_outcome insert(struct client *client, int id, bool resent) {
     struct order order = {client, id};
     struct derrno_retry retry;
     char sql[64];
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
-    DERRNO_RETRY(&retry, .timeout_ms = 30000, .budget = &budget, .verify = settle, .arg = &order,
+    DERRNO_RETRY(&retry, .timeout_ms = 30000, .verify = settle, .arg = &order,
+                 .facts = resent ? DERRNO_FACT_RESENT : 0,
                  .operation = DERRNO_OP_UNIQUE | DERRNO_OP_NEW_SESSION) {
         if (connect_to_leader(client, &retry)) {
             derrno_retry_report(&retry, exec(client, sql));
@@ -64,21 +63,25 @@ enum derrno_outcome insert(struct client *client, int id) {
 }
 
 // The order's key protects the whole transaction, including the update, which has no key.
-enum derrno_outcome insert_and_count(struct client *client, int id) {
+enum derrno_outcome insert_and_count(struct client *client, int id, bool resent) {
     struct order order = {client, id};
     struct derrno_retry retry;
     char sql[64];
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
-    const char *steps[] = {"BEGIN", sql, "UPDATE totals SET orders = orders + 1", "COMMIT", NULL};
-    DERRNO_RETRY(&retry, .timeout_ms = 30000, .budget = &budget, .verify = settle, .arg = &order,
+    const char *steps[] = {"BEGIN", sql, "UPDATE totals SET orders = orders + 1", NULL};
+    DERRNO_RETRY(&retry, .timeout_ms = 30000, .verify = settle, .arg = &order,
+                 .facts = resent ? DERRNO_FACT_RESENT : 0,
                  .operation = DERRNO_OP_UNIQUE | DERRNO_OP_TRANSACTION | DERRNO_OP_NEW_SESSION) {
         if (!connect_to_leader(client, &retry)) {
             derrno_retry_report_unsent(&retry, derrno_no_response());
             continue;
         }
-        struct derrno_status code = exec(client, steps[0]);
-        for (int i = 1; steps[i] != NULL && derrno_succeeded(code); i++) {
-            code = exec(client, steps[i]);
+        struct derrno_status code = derrno_ok();
+        for (int i = 0; steps[i] != NULL && derrno_succeeded(code); i++) {
+            code = derrno_with_facts(exec(client, steps[i]), DERRNO_FACT_BEFORE_COMMIT);
+        }
+        if (derrno_succeeded(code)) {
+            code = exec(client, "COMMIT");
         }
         if (!derrno_succeeded(code)) {
             client_close(client); // rolls back, and unlike ROLLBACK, cannot fail

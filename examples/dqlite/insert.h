@@ -7,10 +7,10 @@
 
 #include "client.h"
 
-// insert.c
+// insert.c. Set `resent` if an earlier call with this ID ended in doubt.
 extern const char SCHEMA[];
-enum derrno_outcome insert(struct client *client, int id);
-enum derrno_outcome insert_and_count(struct client *client, int id); // as a transaction
+enum derrno_outcome insert(struct client *client, int id, bool resent);
+enum derrno_outcome insert_and_count(struct client *client, int id, bool resent); // a transaction
 
 // without_key.c
 enum derrno_outcome insert_without_key(struct client *client, int id);

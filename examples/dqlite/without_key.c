@@ -5,13 +5,11 @@
 
 #include "insert.h"
 
-static struct derrno_budget budget;
-
 enum derrno_outcome insert_without_key(struct client *client, int id) {
     struct derrno_retry retry;
     char sql[64];
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
-    DERRNO_RETRY(&retry, .timeout_ms = 30000, .budget = &budget,
+    DERRNO_RETRY(&retry, .timeout_ms = 30000,
                  .operation = DERRNO_OP_WRITE | DERRNO_OP_NEW_SESSION) {
         if (derrno_retry_lost_leader(&retry) ||
             derrno_lost_includes(derrno_retry_lost(&retry), DERRNO_LOST_LINK)) {

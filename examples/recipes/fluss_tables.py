@@ -29,7 +29,7 @@ class Table:
         self.config, self.path = fluss.Config({"bootstrap.servers": bootstrap}), path
         self.writer = None
 
-    @derrno.retry(120, "idempotent", new_session=True, classify_with=classify, max_pause=5)
+    @derrno.retry(120, "idempotent", new_session=True, classify_with=classify)
     async def write(self, row):
         try:
             await asyncio.wait_for(self.send(row), ATTEMPT_TIMEOUT)

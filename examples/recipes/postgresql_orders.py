@@ -1,4 +1,4 @@
-"""Stores orders in PostgreSQL exactly once. Choose a new `request` ID for each call."""
+"""Stores orders in PostgreSQL exactly once. Each order keeps one `request` ID for all calls."""
 
 import derrno
 import psycopg
@@ -16,7 +16,6 @@ SETTLE = """
 INSERT INTO requests VALUES (%s, false)
 ON CONFLICT (id) DO UPDATE SET applied = requests.applied RETURNING applied
 """
-BUDGET = derrno.Budget()  # shared by all requests to the server
 
 
 class Orders:
@@ -44,7 +43,6 @@ class Orders:
             new_session=True,
             verify=settle,
             reconnect=self.reconnect,
-            budget=BUDGET,
         )
 
     def insert(self, request, item):

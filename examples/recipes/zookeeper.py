@@ -28,7 +28,7 @@ def find_child(zk, parent, data, token):
 
 @derrno.retry(30, "unique", new_session=True, verify=find_child)
 def create_sequential(zk, parent, data, token):
-    """Creates a sequential node once, and returns its path. Choose a new token for each call."""
+    """Creates a sequential node once, and returns its path. Choose a new token for each node."""
     transaction = zk.transaction()
     transaction.create(f"{parent}-tokens/{token}")  # makes the server reject a second copy
     transaction.create(f"{parent}/{token}-", data, sequence=True)

@@ -1,63 +1,57 @@
-//! The retry state machine for C. `include/derrno/retry_state.h` declares these functions and
-//! mirrors the two state types; `ffi/vendor/retry.c` is the equivalent C implementation.
+//! The retry state machine for C. `include/derrno/retry_state.h` declares these functions;
+//! `ffi/vendor/retry.c` is the equivalent C implementation.
 //!
-//! Only the inline functions of `include/derrno/retry.h` call the `derrno_request_` functions. The
-//! callers pass pointers to distinct struct members to which they have exclusive access. Every bit
-//! pattern is valid for both types, so it is sound to use references here.
+//! The header requires valid pointers, and exclusive access to a request that is being changed.
+//! Every bit pattern is a valid `Request` or `Budget`, so it is sound to use references here.
 
 use core::ffi::c_char;
 use core::mem::MaybeUninit;
 
-use derrno::retry::{BudgetState, Failure, Options, Request, Step, Verification, retry_after};
-use derrno::{Domain, Facts, Operation, Status, Verdict};
+use derrno::retry::{Budget, Failure, Options, Request, Step, Verification, retry_after};
+use derrno::{Domain, Facts, Kind, Operation, Status, Verdict};
 
 use crate::pointer::bytes;
 
-// Special results of `derrno_request_poll_`. Any other result is a delay of 1 to `i32::MAX`
+// Special results of `derrno_request_poll`. Any other result is a delay of 1 to `i32::MAX`
 // milliseconds.
 const POLL_FINISHED: u32 = 0;
 const POLL_SEND: u32 = u32::MAX;
 const POLL_VERIFY: u32 = u32::MAX - 1;
 
-// Results of a verification. Any other value means "not found".
+// Results of a verification. Any other value is an unknown error.
 const FOUND: u32 = 0x7001;
+const NOT_FOUND: u32 = 0x7002;
 const RULED_OUT: u32 = 0x7003;
 const UNREACHABLE: u32 = 0x7004;
+
+/// The size of `struct derrno_request`, which leaves room for later releases.
+const REQUEST_BYTES: usize = 64;
+const _: () = assert!(size_of::<Request>() <= REQUEST_BYTES && align_of::<Request>() == 4);
 
 /// See [`Options`].
 #[derive(Clone, Copy, Debug)]
 #[repr(C)]
 #[allow(missing_docs)]
-pub struct derrno_request_options_ {
+pub struct derrno_request_options {
     pub timeout_ms: u32,
     pub min_pause_ms: u32,
     pub max_pause_ms: u32,
     pub dedup_window_ms: u32,
+    pub facts: u16,
     pub operation: u8,
-    pub facts: u8,
     pub can_verify: bool,
-}
-
-/// See [`Failure`]. Of its status, the state machine needs only the facts.
-#[derive(Clone, Copy, Debug)]
-#[repr(C)]
-#[allow(missing_docs)]
-pub struct derrno_request_failure_ {
-    pub verdict: u32,
-    pub retry_after_ms: u32,
-    pub facts: u8,
-    pub unsent: bool,
+    pub reserved: [u32; 3],
 }
 
 /// See [`Request::new`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_init_(
+pub extern "C" fn derrno_request_init(
     request: &mut MaybeUninit<Request>,
-    given: &derrno_request_options_,
+    given: &derrno_request_options,
     now: u32,
 ) {
     let mut options = Options::new(given.timeout_ms, Operation::from_bits(given.operation));
-    options.facts = Facts::from_bits(given.facts.into());
+    options.facts = Facts::from_bits(given.facts);
     options.can_verify = given.can_verify;
     options.min_pause_ms = given.min_pause_ms;
     options.max_pause_ms = given.max_pause_ms;
@@ -67,50 +61,43 @@ pub extern "C" fn derrno_request_init_(
 
 /// See [`Request::poll`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_poll_(
-    request: &mut Request,
-    budget: &mut BudgetState,
-    now: u32,
-) -> u32 {
-    match request.poll(budget, now) {
+pub extern "C" fn derrno_request_poll(request: &mut Request, now: u32) -> u32 {
+    match request.poll(now) {
         Step::Send => POLL_SEND,
         Step::Verify => POLL_VERIFY,
         Step::Wait(ms) => ms,
-        Step::Finished(_) => POLL_FINISHED,
+        _ => POLL_FINISHED,
     }
 }
 
 /// See [`Request::report_success`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_report_success_(
-    request: &mut Request,
-    budget: &mut BudgetState,
-    now: u32,
-) {
-    request.report_success(budget, now);
+pub extern "C" fn derrno_request_report_success(request: &mut Request, budget: Option<&Budget>) {
+    request.report_success(budget);
 }
 
 /// See [`Request::report_failure`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_report_failure_(
+pub extern "C" fn derrno_request_report_failure(
     request: &mut Request,
-    budget: &mut BudgetState,
-    given: &derrno_request_failure_,
+    verdict: u32,
+    facts: u16,
+    retry_after_ms: u32,
+    unsent: bool,
+    budget: Option<&Budget>,
     now: u32,
     random: u32,
 ) {
-    let failure = Failure {
-        status: Status::new(Domain::new(0), 0).with_facts(Facts::from_bits(given.facts.into())),
-        verdict: Verdict::from_bits(given.verdict),
-        retry_after_ms: given.retry_after_ms,
-        unsent: given.unsent,
-    };
-    request.report_failure(budget, &failure, now, random);
+    // Of the status, the state machine needs only the facts.
+    let status = Status::new(Domain::new(0), 0).with_facts(Facts::from_bits(facts));
+    let mut failure = Failure::with_verdict(status, Verdict::from_bits(verdict));
+    (failure.retry_after_ms, failure.unsent) = (retry_after_ms, unsent);
+    request.report_failure(&failure, budget, now, random);
 }
 
 /// See [`Request::report_verification`]. `error` is used only if `result` is `DERRNO_UNREACHABLE`.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_report_verification_(
+pub extern "C" fn derrno_request_report_verification(
     request: &mut Request,
     result: u32,
     error: u32,
@@ -121,44 +108,63 @@ pub extern "C" fn derrno_request_report_verification_(
         FOUND => Ok(Verification::Found(())),
         RULED_OUT => Ok(Verification::RuledOut),
         UNREACHABLE => Err(Verdict::from_bits(error)),
-        _ => Ok(Verification::NotFound),
+        NOT_FOUND => Ok(Verification::NotFound),
+        _ => Err(Verdict::from_kind(Kind::UNKNOWN)),
     };
     request.report_verification(result, now, random);
 }
 
+/// Stops the request in doubt, even if it has finished.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_request_report_misuse(request: &mut Request) {
+    request.report_misuse();
+}
+
 /// See [`Request::cancel`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_cancel_(request: &mut Request) {
+pub extern "C" fn derrno_request_cancel(request: &mut Request) {
     request.cancel();
 }
 
 /// See [`Request::outcome`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_outcome_(request: &Request) -> u8 {
+pub extern "C" fn derrno_request_outcome(request: &Request) -> u8 {
     request.outcome() as u8
 }
 
 /// See [`Request::doubt`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_doubt_(request: &Request) -> u8 {
+pub extern "C" fn derrno_request_doubt(request: &Request) -> u8 {
     request.doubt().bits()
 }
 
 /// See [`Request::stop_reason`]. Zero is `None`.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_stop_reason_(request: &Request) -> u8 {
+pub extern "C" fn derrno_request_stop_reason(request: &Request) -> u8 {
     request.stop_reason().map_or(0, |reason| reason as u8)
+}
+
+/// See [`Request::attempts`].
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_request_attempts(request: &Request) -> u32 {
+    request.attempts()
+}
+
+/// See [`Request::lost`].
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_request_lost(request: &Request) -> u8 {
+    request.lost().number()
 }
 
 /// See [`Request::lost_leader`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_lost_leader_(request: &Request) -> bool {
+pub extern "C" fn derrno_request_lost_leader(request: &Request) -> bool {
     request.lost_leader()
 }
 
 /// See [`Request::remaining_ms`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_remaining_ms_(request: &Request, now: u32) -> u32 {
+pub extern "C" fn derrno_request_remaining_ms(request: &Request, now: u32) -> u32 {
     request.remaining_ms(now)
 }
 
@@ -195,6 +201,6 @@ pub unsafe extern "C" fn derrno_retry_after_fauna(body: *const c_char, len: usiz
 
 /// See [`retry_after::fluss`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_retry_after_fluss(pressure: u32) -> u32 {
+pub extern "C" fn derrno_retry_after_fluss(pressure: f32) -> u32 {
     retry_after::fluss(pressure)
 }

@@ -17,7 +17,7 @@
 //                           while it holds the lock.
 //
 // On POSIX and Windows, any macro that you leave undefined gets a default implementation. All
-// source files that share a budget or a journal must use the same clock and the same lock.
+// source files that share a journal must use the same clock and the same lock.
 #ifndef DERRNO_PORT_H
 #define DERRNO_PORT_H
 

@@ -23,13 +23,8 @@
 #include <derrno/port.h>
 #include <derrno/retry_state.h>
 
-#if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || !defined DERRNO_RANDOM || \
-    !defined DERRNO_LOCK || !defined DERRNO_UNLOCK
+#if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || !defined DERRNO_RANDOM
 #error "derrno has no port for this platform: include one first; see <derrno/port.h>"
-#endif
-
-#ifdef DERRNO_HOSTED_LOCK_
-#include <string.h>
 #endif
 
 // Whether a request was applied. Always compare an outcome with one of these constants, because
@@ -49,19 +44,6 @@ enum derrno_outcome {
 
 // A timeout or deduplication window that never expires.
 #define DERRNO_FOREVER INT32_MAX
-
-// The recent successes and failures of all requests to one server, which decide how soon a retry
-// starts. A budget never delays a first attempt, and never affects whether a retry is safe.
-//
-// A zero-initialized budget is ready to use. Threads may share it, and a child process may keep
-// using it after fork().
-struct derrno_budget {
-    uint32_t lock_;
-    union {
-        uint32_t words[sizeof(struct derrno_budget_state_) / sizeof(uint32_t)];
-        struct derrno_budget_state_ state;
-    } shared_;
-};
 
 struct derrno_retry;
 
@@ -85,19 +67,20 @@ struct derrno_retry_options {
     int operation;
     // The DERRNO_FACT_* values that hold for every attempt.
     uint32_t facts;
-    // The budget shared by all requests to the same server.
+    // A budget that all requests to the same server share, or NULL for none.
     struct derrno_budget *budget;
-    // Checks whether a request that is in doubt and cannot be resent was applied, usually by
-    // reading the data back. It may be called several times. Like an attempt, it must first replace
-    // what was lost; see derrno_retry_lost().
+    // Checks whether the request was applied, usually by reading the data back. The loop calls it
+    // if the request is in doubt and cannot be resent, at least once even after the timeout. For
+    // DERRNO_OP_UNIQUE, it also calls it if the key is rejected, so calling again with the same key
+    // succeeds. Like an attempt, it must first replace what was lost; see derrno_retry_lost().
     enum derrno_verification (*verify)(const struct derrno_retry *retry, void *arg);
     void *arg;
     // The shortest and the longest pause before a retry. A server can still ask for a longer one. A
-    // longest pause of zero means 30 s.
+    // longest pause of zero sets no limit beyond that of the backoff.
     int32_t min_pause_ms, max_pause_ms;
     // How long the server remembers the key of a DERRNO_OP_UNIQUE request: DERRNO_FOREVER for a
-    // primary key or a path, or zero for JetStream's default of two minutes. If the timeout exceeds
-    // half of the window, the request fails with DERRNO_STOP_DEDUP_WINDOW.
+    // primary key or a path. If the timeout exceeds half of the window, or one minute if the window
+    // is zero, the request fails with DERRNO_STOP_DEDUP_WINDOW.
     int32_t dedup_window_ms;
     // A cancellation flag. When it becomes nonzero, the request is cancelled within 100 ms, or as
     // soon as the attempt in flight is reported. A signal handler can set the flag directly;
@@ -105,9 +88,9 @@ struct derrno_retry_options {
     const volatile int *cancel_on;
 };
 
-// The result of an attempt, for derrno_retry_report_attempt(). Only `code` is required.
+// The result of an attempt, for derrno_retry_report_attempt(). Only `status` is required.
 struct derrno_attempt {
-    struct derrno_status code;
+    struct derrno_status status;
     // The delay that the server asked for, or DERRNO_RETRY_AFTER_NEVER.
     uint32_t retry_after_ms;
     // See derrno_retry_report_unsent().
@@ -117,15 +100,15 @@ struct derrno_attempt {
     derrno_verdict verdict;
 };
 
-// The state of one request.
+// The state of one request. Do not copy it: a failure that is reported to a copy is lost.
 struct derrno_retry {
-    struct derrno_request_ request_;
-    // The request's private budget, or its working copy of the shared one.
-    struct derrno_budget_state_ budget_;
-    struct derrno_status code_;
+    struct derrno_request request_;
+    struct derrno_status status_;
+    uint16_t facts_;
+    uint8_t operation_;
     bool running_; // the request has been initialized, and DERRNO_FINISHED has not been returned
     bool awaiting_report_;
-    struct derrno_budget *shared_;
+    struct derrno_budget *budget_;
     enum derrno_verification (*verify_)(const struct derrno_retry *retry, void *arg);
     void *arg_;
     const volatile int *cancel_on_;
@@ -151,60 +134,6 @@ struct derrno_retry_step {
 static inline uint32_t derrno_port_now_(void) { return DERRNO_NOW_MS(); }
 static inline void derrno_port_sleep_(uint32_t derrno_ms_) { DERRNO_SLEEP_MS(derrno_ms_); }
 static inline uint32_t derrno_port_random_(void) { return DERRNO_RANDOM(); }
-static inline uint32_t derrno_port_lock_(void) { return DERRNO_LOCK(); }
-static inline void derrno_port_unlock_(uint32_t derrno_state_) {
-    (void)derrno_state_; // a port may ignore it
-    DERRNO_UNLOCK(derrno_state_);
-}
-
-#ifdef DERRNO_HOSTED_LOCK_
-// fork() can copy a budget while another thread holds its lock, in which case the child's copy of
-// the lock is never released. A lock that remains held for 100 ms is therefore stolen. If its
-// holder was merely slow, one update is lost, which the budget tolerates. The state is copied in
-// and out with atomic accesses, so there is no data race even in that case.
-static inline struct derrno_budget_state_ *derrno_retry_lock_(struct derrno_retry *retry,
-                                                              uint32_t *lock_state) {
-    struct derrno_budget *budget = retry->shared_;
-    *lock_state = 0;
-    if (budget) {
-        uint32_t words[sizeof retry->budget_ / sizeof(uint32_t)];
-        (void)derrno_hosted_try_lock_(&budget->lock_, 100);
-        for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-            words[i] = derrno_os_load_(&budget->shared_.words[i]);
-        }
-        memcpy(&retry->budget_, words, sizeof words);
-    }
-    return &retry->budget_;
-}
-
-static inline void derrno_retry_unlock_(struct derrno_retry *retry, uint32_t lock_state) {
-    struct derrno_budget *budget = retry->shared_;
-    if (budget) {
-        uint32_t words[sizeof retry->budget_ / sizeof(uint32_t)];
-        memcpy(words, &retry->budget_, sizeof words);
-        for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-            derrno_os_store_(&budget->shared_.words[i], words[i]);
-        }
-        derrno_os_store_(&budget->lock_, lock_state);
-    }
-}
-#else
-static inline struct derrno_budget_state_ *derrno_retry_lock_(struct derrno_retry *retry,
-                                                              uint32_t *lock_state) {
-    if (!retry->shared_) {
-        *lock_state = 0;
-        return &retry->budget_;
-    }
-    *lock_state = derrno_port_lock_();
-    return &retry->shared_->shared_.state;
-}
-
-static inline void derrno_retry_unlock_(struct derrno_retry *retry, uint32_t lock_state) {
-    if (retry->shared_) {
-        derrno_port_unlock_(lock_state);
-    }
-}
-#endif
 
 static inline bool derrno_retry_is_cancelled_(const struct derrno_retry *retry) {
 #if defined __GCC_ATOMIC_INT_LOCK_FREE && \
@@ -215,27 +144,18 @@ static inline bool derrno_retry_is_cancelled_(const struct derrno_retry *retry) 
 #endif
 }
 
-// Stops the request in doubt, even if it has already succeeded.
-static inline void derrno_retry_misuse_(struct derrno_retry *retry) {
-    retry->request_.phase = DERRNO_PHASE_STOPPED_;
-    retry->request_.reason = DERRNO_STOP_MISUSE;
-    retry->request_.doubt = DERRNO_DOUBT_UNKNOWN;
-}
-
 static inline uint32_t derrno_retry_time_(int32_t ms) {
-    return ms == DERRNO_FOREVER ? DERRNO_FOREVER_ : DERRNO_CAST(uint32_t, ms);
+    return ms == DERRNO_FOREVER ? UINT32_MAX : DERRNO_CAST(uint32_t, ms);
 }
 
 // Runs the state machine, and returns a delay in milliseconds or a DERRNO_POLL_ value.
 static inline uint32_t derrno_retry_advance_(struct derrno_retry *retry) {
-    const uint32_t now = derrno_port_now_();
-    uint32_t lock_state, next;
+    uint32_t next;
     if (!retry->awaiting_report_ && derrno_retry_is_cancelled_(retry)) {
-        derrno_request_cancel_(&retry->request_);
+        derrno_request_cancel(&retry->request_);
     }
-    next = derrno_request_poll_(&retry->request_, derrno_retry_lock_(retry, &lock_state), now);
-    derrno_retry_unlock_(retry, lock_state);
-    if (next == DERRNO_POLL_SEND_ || next == DERRNO_POLL_VERIFY_) {
+    next = derrno_request_poll(&retry->request_, derrno_port_now_());
+    if (next == DERRNO_POLL_SEND || next == DERRNO_POLL_VERIFY) {
         retry->awaiting_report_ = true;
     }
     return next;
@@ -259,55 +179,51 @@ static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t leng
 // Like derrno_retry_report(), but with more information about the attempt:
 //
 //     derrno_retry_report_attempt(&retry, (struct derrno_attempt){
-//         .code = code, .retry_after_ms = derrno_retry_after_http(value, len)});
+//         .status = status, .retry_after_ms = derrno_retry_after_http(value, len)});
 static inline void derrno_retry_report_attempt(struct derrno_retry *retry,
                                                struct derrno_attempt attempt) {
-    const derrno_verdict own = derrno_classify(attempt.code);
-    const struct derrno_request_failure_ failure = {attempt.verdict ? attempt.verdict : own,
-                                                    attempt.retry_after_ms, DERRNO_CAST(uint8_t, attempt.code.facts),
-                                                    attempt.unsent};
-    const bool succeeded = derrno_is_ok(own) && derrno_is_ok(failure.verdict) && !attempt.unsent;
-    const uint32_t now = derrno_port_now_(), jitter = succeeded ? 0 : derrno_port_random_();
-    uint32_t lock_state;
-    struct derrno_budget_state_ *budget = derrno_retry_lock_(retry, &lock_state);
-    if (succeeded) {
-        derrno_request_report_success_(&retry->request_, budget, now);
+    const derrno_verdict own = derrno_classify(attempt.status);
+    const derrno_verdict verdict = attempt.verdict ? attempt.verdict : own;
+    if (derrno_is_ok(own) && derrno_is_ok(verdict) && !attempt.unsent) {
+        derrno_request_report_success(&retry->request_, retry->budget_);
     } else {
-        derrno_request_report_failure_(&retry->request_, budget, &failure, now, jitter);
+        derrno_request_report_failure(&retry->request_, verdict, attempt.status.facts,
+                                      attempt.retry_after_ms, attempt.unsent, retry->budget_,
+                                      derrno_port_now_(), derrno_port_random_());
     }
-    derrno_retry_unlock_(retry, lock_state);
-    retry->code_ = attempt.code;
-    retry->code_.facts |= retry->request_.facts;
+    retry->status_ = attempt.status;
+    retry->status_.facts |= retry->facts_;
     retry->awaiting_report_ = false;
 }
 
 // Records the result of an attempt. Call it exactly once for each attempt, including a successful
 // one. A missing or extra report stops the request in doubt, with DERRNO_STOP_MISUSE.
-static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_status code) {
-    const struct derrno_attempt attempt = {code, 0, false, 0};
+static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_status status) {
+    const struct derrno_attempt attempt = {status, 0, false, 0};
     derrno_retry_report_attempt(retry, attempt);
 }
 
 // Like derrno_retry_report(), but for an attempt that failed before any of its steps was sent, for
 // example while connecting. The attempt is treated as not applied, regardless of the code.
-static inline void derrno_retry_report_unsent(struct derrno_retry *retry, struct derrno_status code) {
-    const struct derrno_attempt attempt = {code, 0, true, 0};
+static inline void derrno_retry_report_unsent(struct derrno_retry *retry,
+                                              struct derrno_status status) {
+    const struct derrno_attempt attempt = {status, 0, true, 0};
     derrno_retry_report_attempt(retry, attempt);
 }
 
 // Delivers the result of a `verify` callback that returned DERRNO_PENDING.
 static inline void derrno_retry_report_verification(struct derrno_retry *retry,
                                                     enum derrno_verification result) {
-    derrno_request_report_verification_(&retry->request_, DERRNO_CAST(uint32_t, result),
-                                        DERRNO_VERDICT_CONNECTION_LOST, derrno_port_now_(),
-                                        derrno_port_random_());
+    derrno_request_report_verification(&retry->request_, DERRNO_CAST(uint32_t, result),
+                                       DERRNO_VERDICT_CONNECTION_LOST, derrno_port_now_(),
+                                       derrno_port_random_());
     retry->awaiting_report_ = false;
 }
 
 // Stops a request that has not finished. A write that is in flight is then in doubt, even if its
 // result is reported later. There is no need to call this function before leaving a loop.
 static inline void derrno_retry_cancel(struct derrno_retry *retry) {
-    derrno_request_cancel_(&retry->request_);
+    derrno_request_cancel(&retry->request_);
     retry->awaiting_report_ = false;
 }
 
@@ -321,25 +237,28 @@ static inline void derrno_retry_init(struct derrno_retry *retry,
                            options.dedup_window_ms) >= 0 &&
                           derrno_is_operation_(options.operation) &&
                           !(options.facts & ~DERRNO_ALL_FACTS_);
-    const struct derrno_request_options_ converted = {
+    const struct derrno_request_options converted = {
         derrno_retry_time_(options.timeout_ms),
         DERRNO_CAST(uint32_t, options.min_pause_ms),
         DERRNO_CAST(uint32_t, options.max_pause_ms),
         derrno_retry_time_(options.dedup_window_ms),
+        DERRNO_CAST(uint16_t, options.facts >> DERRNO_FACT_SHIFT_),
         DERRNO_CAST(uint8_t, is_valid ? options.operation & ~DERRNO_OP_WRITE : UINT8_MAX),
-        DERRNO_CAST(uint8_t, options.facts >> DERRNO_FACT_SHIFT_),
-        options.verify != DERRNO_NULL_};
+        options.verify != DERRNO_NULL_,
+        {0, 0, 0}};
 #ifdef __cplusplus
     *retry = derrno_retry();
 #else
     *retry = (struct derrno_retry){.running_ = false};
 #endif
     retry->running_ = true;
-    retry->shared_ = options.budget;
+    retry->operation_ = converted.operation;
+    retry->facts_ = converted.facts;
+    retry->budget_ = options.budget;
     retry->verify_ = options.verify;
     retry->arg_ = options.arg;
     retry->cancel_on_ = options.cancel_on;
-    derrno_request_init_(&retry->request_, &converted, derrno_port_now_());
+    derrno_request_init(&retry->request_, &converted, derrno_port_now_());
 }
 
 // Returns the next step for an event loop, and calls `verify` if a verification is due. This
@@ -355,14 +274,14 @@ static inline void derrno_retry_init(struct derrno_retry *retry,
 static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *retry) {
     struct derrno_retry_step step = {DERRNO_FINISHED, 0};
     uint32_t next;
-    if (!retry->running_) derrno_retry_misuse_(retry);
-    while ((next = derrno_retry_advance_(retry)) == DERRNO_POLL_VERIFY_) {
+    if (!retry->running_) derrno_request_report_misuse(&retry->request_);
+    while ((next = derrno_retry_advance_(retry)) == DERRNO_POLL_VERIFY) {
         const enum derrno_verification result = retry->verify_(retry, retry->arg_);
         if (result != DERRNO_PENDING) derrno_retry_report_verification(retry, result);
     }
-    if (next == DERRNO_POLL_FINISHED_) {
+    if (next == DERRNO_POLL_FINISHED) {
         retry->running_ = false;
-    } else if (next == DERRNO_POLL_SEND_) {
+    } else if (next == DERRNO_POLL_SEND) {
         step.action = DERRNO_SEND;
     } else {
         step.action = DERRNO_WAIT;
@@ -408,7 +327,7 @@ static inline bool derrno_retry_next_(struct derrno_retry *retry) {
         const struct derrno_retry_step step = derrno_retry_poll(retry);
         if (step.action != DERRNO_WAIT) return step.action == DERRNO_SEND;
         if (retry->awaiting_report_) { // the body did not report, or `verify` is pending
-            derrno_retry_misuse_(retry);
+            derrno_request_report_misuse(&retry->request_);
         } else {
             derrno_port_sleep_(step.wait_ms);
         }
@@ -420,25 +339,25 @@ static inline bool derrno_retry_next_(struct derrno_retry *retry) {
 // Returns the DERRNO_LOST_* value for the resource that must be replaced first. The loop does not
 // reconnect, so you must do that unless the client library does it by itself.
 static inline uint8_t derrno_retry_lost(const struct derrno_retry *retry) {
-    return retry->request_.lost;
+    return derrno_request_lost(&retry->request_);
 }
 
 // Returns whether to look up the leader first, because the server said that it is not the leader,
 // could not be reached, or did not respond.
 static inline bool derrno_retry_lost_leader(const struct derrno_retry *retry) {
-    return derrno_request_lost_leader_(&retry->request_);
+    return derrno_request_lost_leader(&retry->request_);
 }
 
 // Returns the number of attempts that have been started.
 static inline uint32_t derrno_retry_attempts(const struct derrno_retry *retry) {
-    return retry->request_.attempts;
+    return derrno_request_attempts(&retry->request_);
 }
 
 // Returns the number of milliseconds until the timeout expires: 0 if it has expired, or
 // DERRNO_FOREVER if there is none.
 static inline int32_t derrno_retry_remaining_ms(const struct derrno_retry *retry) {
-    const uint32_t ms = derrno_request_remaining_ms_(&retry->request_, derrno_port_now_());
-    return ms == DERRNO_FOREVER_ ? DERRNO_FOREVER : DERRNO_CAST(int32_t, ms);
+    const uint32_t ms = derrno_request_remaining_ms(&retry->request_, derrno_port_now_());
+    return ms == UINT32_MAX ? DERRNO_FOREVER : DERRNO_CAST(int32_t, ms);
 }
 
 // --- Reading the result --------------------------------------------------------------------------
@@ -447,7 +366,7 @@ static inline int32_t derrno_retry_remaining_ms(const struct derrno_retry *retry
 // `break`: an unreported write counts as in doubt, and a request that was never sent counts as
 // failed.
 static inline enum derrno_outcome derrno_retry_outcome(const struct derrno_retry *retry) {
-    return DERRNO_CAST(enum derrno_outcome, derrno_request_outcome_(&retry->request_));
+    return DERRNO_CAST(enum derrno_outcome, derrno_request_outcome(&retry->request_));
 }
 #if defined __GNUC__ && !defined __clang__ && !defined __cplusplus
 // An outcome is not a boolean. The multiplication makes `gcc -Wall` warn about
@@ -458,14 +377,14 @@ static inline enum derrno_outcome derrno_retry_outcome(const struct derrno_retry
 
 // Returns the reason why the request stopped without succeeding.
 static inline enum derrno_stop_reason derrno_retry_stop_reason(const struct derrno_retry *retry) {
-    return DERRNO_CAST(enum derrno_stop_reason, derrno_request_stop_reason_(&retry->request_));
+    return DERRNO_CAST(enum derrno_stop_reason, derrno_request_stop_reason(&retry->request_));
 }
 
-// Returns the most recently reported code, or an all-zero code if there is none. Use
+// Returns the most recently reported status, or an all-zero one if there is none. Use
 // derrno_retry_outcome() to determine whether the request was applied, because the last attempt can
 // fail even though an earlier attempt was applied.
 static inline struct derrno_status derrno_retry_status(const struct derrno_retry *retry) {
-    return retry->code_;
+    return retry->status_;
 }
 
 // Formats the outcome for use in a log message, for example "done after 2 attempts" or "in doubt
@@ -490,16 +409,19 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
         "only a whole transaction, or a request that rereads, can be retried",
         "the retry options are invalid or contradict each other",
         "the timeout exceeds half of the deduplication window",
+        "the retry budget is exhausted",
     };
     const enum derrno_outcome outcome = derrno_retry_outcome(retry);
     const char *word = outcome == DERRNO_DONE     ? "done"
                        : outcome == DERRNO_FAILED ? "failed"
                                                   : "in doubt";
-    const size_t reason = derrno_request_stop_reason_(&retry->request_);
-    const uint8_t doubt = derrno_request_doubt_(&retry->request_);
+    const size_t reason = derrno_request_stop_reason(&retry->request_);
+    const uint8_t doubt = derrno_request_doubt(&retry->request_);
+    const struct derrno_status last = retry->status_;
     char digits[11] = {0}, *first = &digits[10];
     size_t length, written;
-    uint32_t rest = retry->request_.attempts;
+    const uint32_t attempts = derrno_retry_attempts(retry);
+    uint32_t rest = attempts;
     do {
         *--first = DERRNO_CAST(char, '0' + rest % 10);
     } while ((rest /= 10) != 0);
@@ -513,17 +435,16 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
     length = derrno_retry_append_(buffer, size, 0, word);
     length = derrno_retry_append_(buffer, size, length, " after ");
     length = derrno_retry_append_(buffer, size, length, first);
-    length = derrno_retry_append_(buffer, size, length,
-                                  retry->request_.attempts == 1 ? " attempt" : " attempts");
+    length = derrno_retry_append_(buffer, size, length, attempts == 1 ? " attempt" : " attempts");
     if (reason != DERRNO_STOP_NONE && reason < sizeof reasons / sizeof *reasons) {
         length = derrno_retry_append_(buffer, size, length, " (");
         length = derrno_retry_append_(buffer, size, length, reasons[reason]);
         length = derrno_retry_append_(buffer, size, length, ")");
     }
-    if (outcome != DERRNO_DONE && (retry->code_.table_domain != 0 || retry->code_.native != 0)) {
+    if (outcome != DERRNO_DONE && (last.table_domain != 0 || last.native != 0)) {
         length = derrno_retry_append_(buffer, size, length, ": ");
         written = length < size ? length : size;
-        length += derrno_format(size > 0 ? buffer + written : buffer, size - written, retry->code_);
+        length += derrno_format(size > 0 ? buffer + written : buffer, size - written, last);
     }
     // For an unknown reason, the sentence would only repeat "in doubt".
     if (doubt != 0 && !(doubt & DERRNO_DOUBT_UNKNOWN)) {

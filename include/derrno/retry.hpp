@@ -118,7 +118,7 @@ private:
 // which converts implicitly to this type. The setters return a modified copy.
 class DERRNO_NODISCARD_ attempt {
 public:
-    attempt(::derrno_status code) noexcept : attempt_{code, 0, false, 0} {}
+    attempt(::derrno_status status) noexcept : attempt_{status, 0, false, 0} {}
 
     attempt unsent() const noexcept {
         attempt copy = *this;
@@ -159,7 +159,7 @@ public:
     ::derrno_stop_reason stop_reason() const noexcept {
         return ::derrno_retry_stop_reason(&state_);
     }
-    ::derrno_status code() const noexcept { return ::derrno_retry_status(&state_); }
+    ::derrno_status status() const noexcept { return ::derrno_retry_status(&state_); }
 
     // See derrno_retry_format().
     std::string to_string() const {
@@ -193,9 +193,9 @@ template <class Request> retry_state run(::derrno_retry_options options, Request
 } // namespace detail
 
 // Calls `request` until it succeeds, a retry would be pointless or unsafe, or the timeout expires.
-// `request` takes no argument or a `const derrno::retry_state &`, and must return a derrno_status or
-// a derrno::attempt, even on success. derrno::to_status() in <derrno.hpp> converts a std::error_code
-// to a derrno_status.
+// `request` takes no argument or a `const derrno::retry_state &`, and must return a derrno_status
+// or a derrno::attempt, even on success. derrno::to_status() in <derrno.hpp> converts a
+// std::error_code to a derrno_status.
 //
 // If `request` throws, the exception propagates and no further attempt is made. In that case, the
 // request may have been applied.
@@ -203,9 +203,8 @@ template <class Request> retry_state retry(const retry_options &options, Request
     return detail::run(options.get(), request);
 }
 
-// As above, but calls `verify` if the request is in doubt and cannot be resent. `verify` takes the
-// same arguments as `request`, and returns an enum derrno_verification. Its exceptions also
-// propagate.
+// As above, but calls `verify` as described in struct derrno_retry_options. `verify` takes the same
+// arguments as `request`, and returns an enum derrno_verification. Its exceptions also propagate.
 template <class Request, class Verify>
 retry_state retry(const retry_options &options, Request &&request, Verify &&verify) {
     auto check = [&verify](const ::derrno_retry &state) -> ::derrno_verification {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The retry loop's state machine, which has no clock, lock or sleep of its own. Programs use it
-// through DERRNO_RETRY() or derrno_retry_poll(). Names that end in an underscore are private.
+// The retry loop's state machine, which has no clock, lock or sleep of its own. Most programs use
+// it through DERRNO_RETRY() or derrno_retry_poll(), in <derrno/retry.h>.
 #ifndef DERRNO_RETRY_STATE_H
 #define DERRNO_RETRY_STATE_H
 
@@ -25,16 +25,18 @@ enum derrno_stop_reason {
     // The request met a conflict or was rolled back; see DERRNO_OP_TRANSACTION and _REREADS.
     DERRNO_STOP_CONFLICT,
     DERRNO_STOP_INVALID_OPTIONS, // An option is invalid or contradicts another. Nothing was sent.
-    DERRNO_STOP_DEDUP_WINDOW // The timeout exceeds half of `dedup_window_ms`. Nothing was sent.
+    DERRNO_STOP_DEDUP_WINDOW, // The timeout exceeds half of `dedup_window_ms`. Nothing was sent.
+    DERRNO_STOP_BUDGET // The budget denied a retry.
 };
 
-// The result of a `verify` callback. Any other value, such as `true` or an error number, counts as
-// DERRNO_NOT_FOUND.
+// The result of a `verify` callback. Any other value, such as `true` or an error number, settles
+// nothing: the loop asks again for about two seconds, and then stops in doubt.
 enum derrno_verification {
     // This request's write is there, as opposed to an identical one from another client.
     DERRNO_FOUND = 0x7001,
     // The write is not there now. This proves nothing, because it may still be in a buffer, a queue
-    // or a Raft log. The loop asks again for about two seconds, and then stops in doubt.
+    // or a Raft log. The loop asks again for about two seconds, and then stops in doubt. If no
+    // attempt was in doubt, and only the key was rejected, the request fails at once.
     DERRNO_NOT_FOUND,
     // The write was not applied and never can be, for example because another client holds the key.
     DERRNO_RULED_OUT,
@@ -43,6 +45,15 @@ enum derrno_verification {
     DERRNO_UNREACHABLE,
     // For event loops only: derrno_retry_report_verification() will deliver the result.
     DERRNO_PENDING
+};
+
+// Stops retries while a server fails more than about one request in ten, so that a crowd of clients
+// cannot keep it overloaded. A budget also makes requests give up during an outage, so use one only
+// if the server has many clients. This is gRPC's retry throttle; see docs/RETRY.md.
+//
+// A zero-initialized budget is ready to use, and threads may share it.
+struct derrno_budget {
+    uint32_t opaque_[4];
 };
 
 // --- Retry delays requested by the server --------------------------------------------------------
@@ -60,93 +71,65 @@ uint32_t derrno_retry_after_http(const char *value, size_t len);
 // not a number.
 uint32_t derrno_retry_after_grpc(const char *value, size_t len);
 
-// Converts the `pressure` field of a Fluss put response, passed as the bit pattern of a float, to a
-// delay of up to 3 s. Returns 0 if the pressure is negative or NaN.
-uint32_t derrno_retry_after_fluss(uint32_t pressure);
+// Converts the `pressure` field of a Fluss put response, from 0 to 1, to a delay of up to 3 s.
+// Returns 0 if the pressure is negative or NaN.
+uint32_t derrno_retry_after_fluss(float pressure);
 
 // Returns 1000 if the body of a Fauna 429 response mentions a per-second rate limit, and
 // otherwise 0. Library only.
 uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 
-// --- Private -------------------------------------------------------------------------------------
-// Every bit pattern is valid for the first two structs. Times are in milliseconds.
+// --- The state machine ---------------------------------------------------------------------------
+// Call derrno_request_poll() for the next step, and report each result exactly once. `now` is a
+// monotonic time in milliseconds, which may wrap around, and the low 15 bits of `random` must be
+// random. Only `budget` may be NULL. The derrno_retry_ functions of the same names document the
+// rest.
 
-struct derrno_request_ {
-    uint32_t created_at;
-    uint32_t timeout_ms;
-    uint32_t min_pause_ms;
-    uint32_t max_pause_ms;
-    uint32_t ready_at; // when the next step may start
-    uint32_t resend_at; // when a retry with a token may start
-    uint32_t free_at; // when a retry without a token may start
-    uint32_t attempts;
-    uint16_t round;
-    uint8_t operation;
-    uint8_t facts;
-    uint8_t phase;
-    uint8_t flags;
-    uint8_t doubt;
-    uint8_t reason;
-    uint8_t lost;
-    uint8_t follow_ups; // continuations or verifications since the latest attempt
-    uint8_t not_found; // verifications that settled nothing, not counting outages
-    uint8_t reserved;
+// The state of one request. Do not copy it: a failure that is reported to a copy is lost.
+struct derrno_request {
+    uint32_t opaque_[16];
 };
 
-struct derrno_budget_state_ {
-    uint32_t tokens;
-    uint32_t updated_at;
-    uint16_t pause_ms;
-    uint16_t round;
-};
-
-struct derrno_request_options_ {
+// See struct derrno_retry_options. Here, a time that never expires is UINT32_MAX.
+struct derrno_request_options {
     uint32_t timeout_ms;
     uint32_t min_pause_ms;
     uint32_t max_pause_ms;
     uint32_t dedup_window_ms;
+    uint16_t facts; // as in struct derrno_status
     uint8_t operation; // without the bit of DERRNO_OP_WRITE
-    uint8_t facts; // shifted right by DERRNO_FACT_SHIFT_
     bool can_verify;
+    uint32_t reserved[3]; // must be zero
 };
 
-struct derrno_request_failure_ {
-    derrno_verdict verdict;
-    uint32_t retry_after_ms;
-    uint8_t facts; // shifted right by DERRNO_FACT_SHIFT_
-    bool unsent;
-};
+// The results of derrno_request_poll(). Any other value is a delay in milliseconds.
+#define DERRNO_POLL_FINISHED 0u
+#define DERRNO_POLL_SEND 0xffffffffu
+#define DERRNO_POLL_VERIFY 0xfffffffeu
 
-#define DERRNO_FOREVER_ UINT32_MAX
-#define DERRNO_PHASE_STOPPED_ 0
-
-// The results of derrno_request_poll_(). Any other value is a delay in milliseconds.
-#define DERRNO_POLL_FINISHED_ 0u
-#define DERRNO_POLL_SEND_ 0xffffffffu
-#define DERRNO_POLL_VERIFY_ 0xfffffffeu
-
-// The results of derrno_request_outcome_(), which have the same values as enum derrno_outcome.
-enum { DERRNO_OUTCOME_DONE_ = 1, DERRNO_OUTCOME_FAILED_, DERRNO_OUTCOME_IN_DOUBT_ };
-
-void derrno_request_init_(struct derrno_request_ *request,
-                          const struct derrno_request_options_ *options, uint32_t now);
-uint32_t derrno_request_poll_(struct derrno_request_ *request, struct derrno_budget_state_ *budget,
-                              uint32_t now);
-void derrno_request_report_success_(struct derrno_request_ *request,
-                                    struct derrno_budget_state_ *budget, uint32_t now);
-void derrno_request_report_failure_(struct derrno_request_ *request,
-                                    struct derrno_budget_state_ *budget,
-                                    const struct derrno_request_failure_ *failure, uint32_t now,
-                                    uint32_t random);
+void derrno_request_init(struct derrno_request *request,
+                         const struct derrno_request_options *options, uint32_t now);
+uint32_t derrno_request_poll(struct derrno_request *request, uint32_t now);
+void derrno_request_report_success(struct derrno_request *request, struct derrno_budget *budget);
+// `facts` is the member of struct derrno_status; see struct derrno_attempt for the others.
+void derrno_request_report_failure(struct derrno_request *request, derrno_verdict verdict,
+                                   uint16_t facts, uint32_t retry_after_ms, bool unsent,
+                                   struct derrno_budget *budget, uint32_t now, uint32_t random);
 // `result` is an enum derrno_verification. For DERRNO_UNREACHABLE, `error` says why.
-void derrno_request_report_verification_(struct derrno_request_ *request, uint32_t result,
-                                         derrno_verdict error, uint32_t now, uint32_t random);
-void derrno_request_cancel_(struct derrno_request_ *request);
-uint8_t derrno_request_outcome_(const struct derrno_request_ *request);
-uint8_t derrno_request_doubt_(const struct derrno_request_ *request);
-uint8_t derrno_request_stop_reason_(const struct derrno_request_ *request);
-bool derrno_request_lost_leader_(const struct derrno_request_ *request);
-uint32_t derrno_request_remaining_ms_(const struct derrno_request_ *request, uint32_t now);
+void derrno_request_report_verification(struct derrno_request *request, uint32_t result,
+                                        derrno_verdict error, uint32_t now, uint32_t random);
+// Stops the request in doubt with DERRNO_STOP_MISUSE, even if it has already succeeded.
+void derrno_request_report_misuse(struct derrno_request *request);
+void derrno_request_cancel(struct derrno_request *request);
+// Returns 1 for done, 2 for failed and 3 for in doubt, as in enum derrno_outcome.
+uint8_t derrno_request_outcome(const struct derrno_request *request);
+// Returns the DERRNO_DOUBT_* reasons of all attempts.
+uint8_t derrno_request_doubt(const struct derrno_request *request);
+uint8_t derrno_request_stop_reason(const struct derrno_request *request);
+uint32_t derrno_request_attempts(const struct derrno_request *request);
+uint8_t derrno_request_lost(const struct derrno_request *request);
+bool derrno_request_lost_leader(const struct derrno_request *request);
+uint32_t derrno_request_remaining_ms(const struct derrno_request *request, uint32_t now);
 
 #ifdef __cplusplus
 }

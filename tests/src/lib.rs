@@ -12,6 +12,7 @@ pub mod go;
 pub mod headers;
 pub mod logger;
 pub mod random;
+pub mod retry;
 pub mod samples;
 pub mod trace;
 pub mod workspace;

@@ -10,7 +10,17 @@ from . import wire
 from ._native import Budget, Code, Status, __version__, domains, load_table, rows
 from ._facts import Doubt, Facts
 from ._from_error import from_error, no_response
-from ._retry import NOT_FOUND, RULED_OUT, Attempt, Cancelled, Found, InDoubt, Verification, retry
+from ._retry import (
+    NOT_FOUND,
+    RULED_OUT,
+    Attempt,
+    Cancelled,
+    Found,
+    InDoubt,
+    Verification,
+    resumed,
+    retry,
+)
 from ._words import Advice, Effect, Family, Kind, Lost, Operation, Origin, Severity, StopReason
 
 __all__ = [
@@ -40,6 +50,7 @@ __all__ = [
     "from_error",
     "load_table",
     "no_response",
+    "resumed",
     "retry",
     "rows",
     "wire",

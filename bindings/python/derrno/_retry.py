@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import contextvars
 import enum
 import functools
 import inspect
@@ -31,6 +32,7 @@ T_co = TypeVar("T_co", covariant=True)
 _log = logging.getLogger("derrno")
 _CANCEL_CHECK_MS = 100  # how often a sleeping loop checks `cancel_on`
 _CLOCK_MASK = 0xFFFFFFFF
+_resumed = contextvars.ContextVar("derrno.resumed", default=False)
 
 
 class Found(Generic[T_co]):
@@ -53,15 +55,15 @@ Verification: TypeAlias = Found[Any] | _Absent
 class InDoubt(Exception):
     """Raised if a request may have been applied, or may still be.
 
-    `__cause__` is the last exception, and `code` is the last attempt's code. `reason` says why the
-    loop stopped, and `doubt` says why one of the `attempts` may have been applied.
+    `__cause__` is the last exception, and `status` is that of the last attempt. `reason` says why
+    the loop stopped, and `doubt` says why one of the `attempts` may have been applied.
     """
 
     def __init__(
-        self, message: str, reason: StopReason, attempts: int, code: Status, doubt: Doubt
+        self, message: str, reason: StopReason, attempts: int, status: Status, doubt: Doubt
     ) -> None:
-        super().__init__(message, reason, attempts, code, doubt)
-        self.reason, self.attempts, self.code, self.doubt = reason, attempts, code, doubt
+        super().__init__(message, reason, attempts, status, doubt)
+        self.reason, self.attempts, self.status, self.doubt = reason, attempts, status, doubt
 
     def __str__(self) -> str:
         return str(self.args[0])
@@ -71,14 +73,29 @@ class Cancelled(Exception):
     """Raised if `cancel_on` was set before the first attempt. Nothing was sent."""
 
 
+@contextlib.contextmanager
+def resumed() -> Iterator[None]:
+    """Adds `Facts.RESENT` to every retry loop that starts in this block.
+
+    Use it to repeat a "unique" or "idempotent" call that ended in doubt, with the same key. The
+    call is then not reported as failed just because it cannot connect. It does not make any other
+    write safe to repeat.
+    """
+    token = _resumed.set(True)
+    try:
+        yield
+    finally:
+        _resumed.reset(token)
+
+
 class Attempt:
     """One attempt. Put the request in a `with attempt:` block, which catches its exception.
 
-    `number` starts at 1. After a failure, `code` is the code of the error. If `verify` ends the
+    `number` starts at 1. After a failure, `status` is that of the error. If `verify` ends the
     loop with `Found(result)`, the last attempt has that `result`.
     """
 
-    code: Status | None = None
+    status: Status | None = None
     result: Any = None
     _error: Exception | None = None
     _entered = False
@@ -111,7 +128,7 @@ class Attempt:
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
         if error is None:
-            self._run.request.report_success(self._run.now())
+            self._run.request.report_success()
         elif isinstance(error, Exception):  # not a cancelled task or KeyboardInterrupt
             self._error = error
         return self._error is not None
@@ -148,28 +165,30 @@ class retry:
     The other options are listed below. Contradictory options raise ValueError.
 
     - `transaction`, `rereads`: each attempt runs a whole transaction, or reads the current version
-      before it writes. Either one makes the loop retry conflicts too.
+      before it writes. Either one makes the loop retry conflicts too. A transaction whose error has
+      `Facts.BEFORE_COMMIT` was not applied; roll it back or reconnect before the next attempt.
     - `new_session`: the request may continue in a new session. Do not set this if the request
       relies on a lock, an ephemeral node or a transaction that the old session held.
-    - `verify`: checks a request that is in doubt, and receives the arguments of the decorated call.
-      It returns `Found(result)` if this request's write is there, `RULED_OUT` if it can never be
-      applied, and otherwise `NOT_FOUND`, which proves nothing. After a retryable exception, it is
-      called again until the deadline. Any other exception or value counts as `NOT_FOUND`.
+    - `verify`: checks a request that is in doubt, at least once even after the deadline, and a
+      "unique" one whose key was rejected. It receives the arguments of the decorated call. It
+      returns `Found(result)` if this request's write is there, `RULED_OUT` if it can never be
+      applied, and otherwise `NOT_FOUND`, or raises the client's "not found" error. After a
+      retryable exception, it is called again until the deadline. Anything else leaves the doubt.
     - `not_applied`: your own exception classes, which the body raises only if the attempt changed
       nothing. They are not retried. Any other unknown exception leaves a write in doubt.
     - `facts`: what you know about every attempt, such as `Facts.UNREPLICATED`.
     - `reconnect`: called with the `Attempt` before an attempt or a verification, if `lost` or
       `lost_leader` is set. An exception from it counts as a failure that sent nothing.
-    - `dedup_window`: how many seconds the server remembers a unique key: 120 by default, or
-      `math.inf` for a primary key or a path. The timeout must not exceed half of it.
-    - `budget`: a `Budget` for all requests to one server. By default, this object has its own.
+    - `dedup_window`: how many seconds the server remembers a unique key: `math.inf` for a primary
+      key or a path. The timeout must not exceed half of it, or 60 if it is not set.
+    - `budget`: a `Budget` for all requests to one server. There is none by default.
     - `min_pause`, `max_pause`: the shortest and longest pause before a retry, in seconds.
     - `retry_after`: maps an exception to the delay that the server asked for, in seconds: 0 for
       none, or `math.inf` for no retry. It overrides `max_pause`.
     - `on_retry`: called with the `Attempt` after each failure that does not end the request. The
       "derrno" logger reports the same events at level INFO.
     - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s.
-    - `classify_with`: maps an exception to its code. `Facts.READ` in that code is ignored, because
+    - `classify_with`: maps an exception to its status. `Facts.READ` in it is ignored, because
       the body may have written before the call that failed.
     - `sleep`: replaces `time.sleep` or `asyncio.sleep`. The delay counts as elapsed when it
       returns, so a test can pass `lambda seconds: None`.
@@ -224,7 +243,7 @@ class retry:
             max_pause,
             dedup_window,
         )
-        self._budget, self._not_applied, self._sleep = budget or Budget(), classes, sleep
+        self._budget, self._not_applied, self._sleep = budget, classes, sleep
         self._verify, self._reconnect, self._on_retry = verify, reconnect, on_retry
         self._cancel_on, self._retry_after, self._classify = cancel_on, retry_after, classify_with
 
@@ -260,7 +279,7 @@ class _Run:
     is_async = False
     attempt: Attempt | None = None  # the latest attempt that was handed to the caller
     error: Exception | None = None
-    code = Status(0, 0)
+    status = Status(0, 0)
     note = ""
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
 
@@ -270,7 +289,7 @@ class _Run:
                 kind = type(argument).__name__
                 raise TypeError(f"a retry would find this {kind} empty; pass a list or bytes")
         self.options, self.args, self.kwargs = options, args, kwargs
-        self.request = Request(options._options, options._budget, self.now())
+        self.request = Request(options._options, options._budget, _resumed.get(), self.now())
 
     def now(self) -> int:
         return (_now() + self.skipped_ms) & _CLOCK_MASK
@@ -359,16 +378,17 @@ class _Run:
         options, request = self.options, self.request
         self.error, self.note = error, ""
         if isinstance(error, options._not_applied) and not isinstance(error, InDoubt):
-            self.code = attempt.code = Status(0, 0)
+            self.status = attempt.status = Status(0, 0)
             return request.report_not_applied(self.now())
-        code, delay = self.classify(error), options._retry_after and options._retry_after(error)
+        status = self.classify(error)
+        delay = options._retry_after and options._retry_after(error)
         hidden = map(self.classify, hidden_by_cleanup(error, attempt._outer))
         if any(each.domain and each.effect != "not_applied" for each in hidden):
-            code = code.with_facts(Facts.SEVERAL_STEPS)
-        code = request.report_failure(code, unsent, delay or 0, self.now(), _random())
-        self.code = attempt.code = code
-        if request.stop_reason is None and code.advice != "continue":
-            _log.info("attempt %d failed: %s", attempt.number, code)
+            status = status.with_facts(Facts.SEVERAL_STEPS)
+        status = request.report_failure(status, unsent, delay or 0, self.now(), _random())
+        self.status = attempt.status = status
+        if request.stop_reason is None and status.advice != "continue":
+            _log.info("attempt %d failed: %s", attempt.number, status)
             if options._on_retry:
                 await self.call(options._on_retry, attempt)
 
@@ -388,7 +408,7 @@ class _Run:
                 f"verify returned a value of type {type(answer).__name__}, "
                 "but must return derrno.Found(result), derrno.NOT_FOUND or derrno.RULED_OUT"
             )
-            return NOT_FOUND.value
+            return Status(0, 0)
         self.note = f"verify returned {answer.name}"
         return answer.value
 
@@ -405,10 +425,11 @@ class _Run:
             with contextlib.suppress(AttributeError):  # Python 3.10, or a frozen exception
                 cast(Any, self.error).add_note(f"derrno: stopped {summary}{note}")
             raise self.error
-        what = f"{self.code}: {self.code.message}" if self.code.domain else repr(self.error)
+        status = self.status
+        what = f"{status}: {status.message}" if status.domain else repr(self.error)
         why = "" if Doubt.UNKNOWN in doubt else f". {doubt_message(doubt.value)}"
         message = f"in doubt {summary}: {what}{note}{why}"
-        raise InDoubt(message, stop_reason[0], attempts, self.code, doubt) from self.error
+        raise InDoubt(message, stop_reason[0], attempts, self.status, doubt) from self.error
 
 
 def _check_seconds(**options: object) -> None:

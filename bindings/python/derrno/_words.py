@@ -80,4 +80,5 @@ StopReason: TypeAlias = Literal[
     "conflict",
     "invalid_options",
     "dedup_window",
+    "budget",
 ]

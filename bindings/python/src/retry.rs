@@ -3,7 +3,7 @@
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-use derrno::retry::{self, BudgetState, FOREVER, Failure, Step, StopReason, Verification};
+use derrno::retry::{self, FOREVER, Failure, Step, StopReason, Verification};
 use derrno::{Effect, Facts, Kind, Status, Verdict};
 use pyo3::prelude::*;
 
@@ -40,9 +40,9 @@ pub(crate) fn now() -> u32 {
 fn contradiction(options: &retry::Options, name: &str, reason: StopReason) -> String {
     let has = |fact| options.facts.contains(fact);
     let message = if reason == StopReason::DedupWindow {
-        "the timeout of a \"unique\" request exceeds half of dedup_window (120 s by default), so a \
-         late resend could be stored again; shorten the timeout, or set dedup_window to how long \
-         the server remembers the key: math.inf for a primary key or a path"
+        "the timeout of a \"unique\" request exceeds half of dedup_window, or 60 s if that is not \
+         set, so a late resend could be stored again; shorten the timeout, or set dedup_window to \
+         how long the server remembers the key: math.inf for a primary key or a path"
     } else if options.can_verify && name == "read" {
         "a \"read\" is never in doubt, so it has nothing to verify; remove verify"
     } else if options.can_verify && name == "several_steps" {
@@ -103,17 +103,17 @@ impl Options {
     }
 }
 
-/// Tracks the recent successes and failures of the requests to one server. Requests that share a
-/// budget retry quickly while the server is answering most of them, and back off together when it
-/// is not. This class is thread-safe.
+/// Stops retries while a server fails more than about one request in ten, as gRPC's retry throttle
+/// does. It also makes requests give up during an outage, so use one only if the server has many
+/// clients and can be overloaded. This class is thread-safe.
 #[pyclass(frozen, module = "derrno")]
-pub(crate) struct Budget(Mutex<BudgetState>);
+pub(crate) struct Budget(retry::Budget);
 
 #[pymethods]
 impl Budget {
     #[new]
     fn new() -> Budget {
-        Budget(Mutex::new(BudgetState::new()))
+        Budget(retry::Budget::new())
     }
 }
 
@@ -121,24 +121,28 @@ impl Budget {
 #[pyclass(frozen, module = "derrno._native")]
 pub(crate) struct Request {
     state: Mutex<retry::Request>,
-    budget: Py<Budget>,
+    budget: Option<Py<Budget>>,
     facts: Facts,
 }
 
 impl Request {
-    fn step<R>(&self, step: impl FnOnce(&mut retry::Request, &mut BudgetState) -> R) -> R {
-        step(&mut lock(&self.state), &mut lock(&self.budget.get().0))
+    fn budget(&self) -> Option<&retry::Budget> {
+        self.budget.as_ref().map(|budget| &budget.get().0)
     }
 }
 
 #[pymethods]
 impl Request {
     #[new]
-    fn new(options: &Options, budget: Py<Budget>, now: u32) -> Request {
+    fn new(options: &Options, budget: Option<Py<Budget>>, resent: bool, now: u32) -> Request {
+        let mut options = options.0;
+        if resent {
+            options.facts |= Facts::RESENT;
+        }
         Request {
-            state: Mutex::new(retry::Request::new(&options.0, now)),
+            state: Mutex::new(retry::Request::new(&options, now)),
             budget,
-            facts: options.0.facts,
+            facts: options.facts,
         }
     }
 
@@ -177,16 +181,16 @@ impl Request {
 
     /// Returns the name of the next step, and the delay in milliseconds if the step is "wait".
     fn poll(&self, now: u32) -> (&'static str, u32) {
-        match self.step(|request, budget| request.poll(budget, now)) {
+        match lock(&self.state).poll(now) {
             Step::Send => ("send", 0),
             Step::Verify => ("verify", 0),
             Step::Wait(ms) => ("wait", ms),
-            Step::Finished(_) => ("finished", 0),
+            _ => ("finished", 0),
         }
     }
 
-    fn report_success(&self, now: u32) {
-        self.step(|request, budget| request.report_success(budget, now));
+    fn report_success(&self) {
+        lock(&self.state).report_success(self.budget());
     }
 
     /// Records a failed attempt, and returns its code with the facts that the loop acted on.
@@ -211,7 +215,7 @@ impl Request {
             // There is no value to return, so the request must not end as done.
             failure.verdict = failure.verdict.with_effect(Effect::MAYBE_APPLIED);
         }
-        self.step(|request, budget| request.report_failure(budget, &failure, now, random));
+        lock(&self.state).report_failure(&failure, self.budget(), now, random);
         code
     }
 
@@ -219,7 +223,7 @@ impl Request {
     fn report_not_applied(&self, now: u32) {
         let mut failure = Failure::new(&Status::new(derrno::Domain::new(0), 0)).unsent();
         failure.verdict = Verdict::from_kind(Kind::FAILED_PRECONDITION);
-        self.step(|request, budget| request.report_failure(budget, &failure, now, 0));
+        lock(&self.state).report_failure(&failure, self.budget(), now, 0);
     }
 
     /// `answer` is the name of a verification, or the code of the error that prevented one.

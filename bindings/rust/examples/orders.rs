@@ -30,7 +30,7 @@ async fn main() -> Result<ExitCode, async_nats::Error> {
 }
 
 fn retry(operation: Operation) -> Retry<'static> {
-    Retry::new(Duration::from_secs(30), operation).pause(Duration::ZERO..=Duration::from_secs(1))
+    Retry::new(Duration::from_secs(30), operation)
 }
 
 async fn store(js: &Context, stream: &Stream, id: &str) -> ExitCode {

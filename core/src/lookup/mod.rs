@@ -18,6 +18,7 @@ use crate::code::Code;
 use crate::domain::Domain;
 use crate::doubt::Facts;
 use crate::projection::Errno;
+use crate::retry::{Failure, milliseconds};
 use crate::status::Status;
 use crate::table::parts::{Attributes, Strings};
 use crate::table::{Row, Table};
@@ -82,8 +83,17 @@ pub trait ToStatus {
     }
 
     /// Returns how long the server asked the client to wait before the next attempt, if it did.
+    /// `Duration::MAX` means that it asked not to retry.
     fn retry_after(&self) -> Option<Duration> {
         None
+    }
+
+    /// Describes the error to the retry loop.
+    #[doc(hidden)]
+    #[inline(always)]
+    fn to_failure(&self) -> Failure {
+        let delay_ms = self.retry_after().map_or(0, milliseconds);
+        Failure::with_verdict(self.status(), self.verdict()).retry_after(delay_ms)
     }
 }
 
@@ -116,6 +126,10 @@ impl<T: ToStatus + ?Sized> ToStatus for &T {
 
     fn retry_after(&self) -> Option<Duration> {
         T::retry_after(self)
+    }
+
+    fn to_failure(&self) -> Failure {
+        T::to_failure(self)
     }
 }
 

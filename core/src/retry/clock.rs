@@ -5,8 +5,7 @@
 ///
 /// With `std`, any sleep function such as `tokio::time::sleep` can be used as a clock, with the
 /// time taken from `std::time::Instant`. On a device, use `DelayClock`. Implement the trait
-/// yourself for simulated time, including tokio's paused clock. All requests that share a
-/// [`Budget`](super::Budget) must use the same time source.
+/// yourself for simulated time, including tokio's paused clock.
 pub trait Clock {
     /// Returns a monotonic time in milliseconds. It may wrap at 2^32.
     fn now_ms(&mut self) -> u32;

@@ -1,29 +1,9 @@
-//! The error types that the retry loop accepts and returns.
+//! The error that the retry loop returns.
 
 use core::fmt;
 
-use super::options::Failure;
 use super::outcome::{Outcome, StopReason};
-use crate::{Doubt, Status, ToStatus};
-
-/// An error that the retry loop can classify. It is implemented for every [`ToStatus`] type, which
-/// includes `std::io::Error`.
-pub trait ToFailure {
-    /// Describes the failed attempt.
-    fn to_failure(&self) -> Failure;
-}
-
-impl<T: ToStatus> ToFailure for T {
-    fn to_failure(&self) -> Failure {
-        Failure::new(self)
-    }
-}
-
-impl ToFailure for Failure {
-    fn to_failure(&self) -> Failure {
-        *self
-    }
-}
+use crate::{Doubt, Status};
 
 /// The error of a request that failed or is in doubt.
 ///

@@ -23,8 +23,8 @@
 //!
 //! # Without the loop
 //!
-//! The loop drives a [`Request`] for each operation and a [`BudgetState`] for each server. An event
-//! loop or firmware can use them directly. Neither uses a clock, heap or lock.
+//! The loop drives a [`Request`], which an event loop or firmware can also use directly. It needs no
+//! clock, heap or lock.
 //!
 //! ```
 //! # fn now() -> u32 { 0 }
@@ -33,27 +33,29 @@
 //! # fn create() -> Result<(), derrno::Status> { Ok(()) }
 //! # fn read_back() -> Result<Verification, derrno::Verdict> { Ok(Verification::Found(())) }
 //! use derrno::Operation;
-//! use derrno::retry::{BudgetState, Failure, Options, Outcome, Request, Step, Verification};
+//! use derrno::retry::{Failure, Options, Outcome, Request, Step, Verification};
 //!
-//! fn create_once(budget: &mut BudgetState) -> Outcome {
+//! fn create_once() -> Outcome {
 //!     let mut options = Options::new(30_000, Operation::UNIQUE);
 //!     options.can_verify = true;
 //!     let mut request = Request::new(&options, now());
 //!     loop {
-//!         match request.poll(budget, now()) {
+//!         match request.poll(now()) {
 //!             Step::Send => match create() {
-//!                 Ok(()) => request.report_success(budget, now()),
-//!                 Err(e) => request.report_failure(budget, &Failure::new(&e), now(), random()),
+//!                 Ok(()) => request.report_success(None),
+//!                 Err(e) => request.report_failure(&Failure::new(&e), None, now(), random()),
 //!             },
 //!             Step::Verify => request.report_verification(read_back(), now(), random()),
 //!             Step::Wait(ms) => sleep(ms),
 //!             Step::Finished(outcome) => return outcome,
+//!             _ => request.cancel(),
 //!         }
 //!     }
 //! }
-//! # assert_eq!(create_once(&mut BudgetState::new()), Outcome::Done);
+//! # assert_eq!(create_once(), Outcome::Done);
 //! ```
 
+mod backoff;
 mod budget;
 #[cfg(any(feature = "std", feature = "embedded-hal-async"))]
 mod clock;
@@ -67,13 +69,12 @@ pub mod retry_after;
 #[cfg(any(feature = "std", feature = "embedded-hal-async"))]
 mod run;
 mod safety;
-#[cfg(any(feature = "std", feature = "embedded-hal-async"))]
-mod shared;
 
-pub use budget::BudgetState;
+pub use budget::Budget;
 #[cfg(feature = "embedded-hal-async")]
 pub use clock::DelayClock;
 pub use operation::Operation;
+pub(crate) use options::milliseconds;
 pub use options::{FOREVER, Failure, Options};
 pub use outcome::{Outcome, StopReason};
 pub use request::{Request, Step};
@@ -83,7 +84,6 @@ pub use safety::Verification;
 #[cfg(any(feature = "std", feature = "embedded-hal-async"))]
 pub use {
     clock::Clock,
-    error::{RetryError, ToFailure},
+    error::RetryError,
     run::{Attempt, Retry},
-    shared::Budget,
 };

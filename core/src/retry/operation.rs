@@ -35,8 +35,8 @@ impl Operation {
     /// The request carries a key or ID that was chosen before the first attempt, and the server
     /// rejects or drops a second copy.
     ///
-    /// The loop assumes that the server forgets a key after two minutes, and refuses a timeout
-    /// above one minute unless you state the real window with `Retry::dedup_window`.
+    /// Some servers forget keys, so a timeout above one minute is refused unless you state how long
+    /// yours remembers them, with `Retry::dedup_window`.
     pub const UNIQUE: Operation = Operation(4);
     /// The request has several steps that are not rolled back together. Any failure after sending
     /// leaves it in doubt.
@@ -59,6 +59,10 @@ impl Operation {
     /// conflict or a rollback. A statement in autocommit mode is a whole transaction.
     ///
     /// A "busy" error does not roll back, so it is retried even without this option.
+    ///
+    /// An attempt whose failed statement has the fact
+    /// [`BEFORE_COMMIT`](crate::Facts::BEFORE_COMMIT) was not applied, whatever the error. Roll the
+    /// transaction back, or replace the connection, before the next attempt.
     #[must_use]
     pub const fn transaction(self) -> Operation {
         Operation(self.0 | TRANSACTION)

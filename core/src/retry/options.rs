@@ -1,14 +1,18 @@
 //! The options of a request, and the description of a failed attempt.
 
+use core::time::Duration;
+
 use super::operation::Operation;
 use super::outcome::StopReason;
+use super::retry_after::NEVER;
 use crate::{Facts, Status, ToStatus, Verdict};
 
 /// The value of [`Options::timeout_ms`] or [`Options::dedup_window_ms`] that never expires.
 pub const FOREVER: u32 = u32::MAX;
 
-/// How long JetStream remembers a message ID by default.
-const DEFAULT_DEDUP_WINDOW_MS: u32 = 120_000;
+/// The longest timeout of a unique request that states no deduplication window. A timeout does not
+/// show which system it came from, so this is safe for the shortest default window, JetStream's.
+const MAX_UNSTATED_TIMEOUT_MS: u32 = 60_000;
 
 /// The options of a [`Request`](super::Request). Times are in milliseconds, and finite times are
 /// capped at 24.8 days.
@@ -39,10 +43,11 @@ pub struct Options {
     pub can_verify: bool,
     /// The shortest pause before a retry.
     pub min_pause_ms: u32,
-    /// The longest pause before a retry, unless the server asks for more. Zero means 30 s.
+    /// The longest pause before a retry, unless the server asks for more. Zero sets no limit
+    /// beyond that of the backoff.
     pub max_pause_ms: u32,
     /// How long the server remembers the key of a unique request: [`FOREVER`] for a primary key or
-    /// a path, or zero for JetStream's default of two minutes.
+    /// a path, or zero if unstated, which allows a timeout of up to one minute.
     ///
     /// A resend that arrives after the window is stored again. To leave it time to arrive, a
     /// request whose timeout exceeds half of the window fails before its first attempt, with
@@ -72,9 +77,10 @@ impl Options {
         let has_steps = operation.is(Operation::SEVERAL_STEPS);
         let is_unique = operation.is(Operation::UNIQUE);
         let leaves_transaction = operation.is_transaction() || operation.accepts_new_session();
-        let window = match self.dedup_window_ms {
-            0 => DEFAULT_DEDUP_WINDOW_MS,
-            stated => stated,
+        let max_timeout_ms = match self.dedup_window_ms {
+            0 => MAX_UNSTATED_TIMEOUT_MS,
+            FOREVER => FOREVER,
+            stated => stated / 2,
         };
         if !operation.is_valid()
             || self.can_verify && (is_read || has_steps)
@@ -86,7 +92,7 @@ impl Options {
             || self.max_pause_ms != 0 && self.min_pause_ms > self.max_pause_ms
         {
             Some(StopReason::InvalidOptions)
-        } else if is_unique && window != FOREVER && self.timeout_ms > window / 2 {
+        } else if is_unique && self.timeout_ms > max_timeout_ms {
             Some(StopReason::DedupWindow)
         } else {
             None
@@ -114,6 +120,7 @@ impl Options {
 /// # classify(&Status::new(nats::DOMAIN, 1));
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Failure {
     /// The status to report.
     pub status: Status,
@@ -128,12 +135,18 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// Creates a failure with the code and verdict of `error`.
+    /// Creates a failure with the status, the verdict and the requested delay of `error`.
     #[must_use]
     pub fn new(error: &impl ToStatus) -> Failure {
+        error.to_failure()
+    }
+
+    /// Creates a failure that has this verdict instead of that of `status`. This links no table.
+    #[must_use]
+    pub const fn with_verdict(status: Status, verdict: Verdict) -> Failure {
         Failure {
-            status: error.status(),
-            verdict: error.verdict(),
+            status,
+            verdict,
             retry_after_ms: 0,
             unsent: false,
         }
@@ -156,4 +169,34 @@ impl Failure {
             ..self
         }
     }
+}
+
+impl ToStatus for Failure {
+    fn status(&self) -> Status {
+        self.status
+    }
+
+    fn verdict(&self) -> Verdict {
+        self.verdict
+    }
+
+    fn retry_after(&self) -> Option<Duration> {
+        match self.retry_after_ms {
+            0 => None,
+            NEVER => Some(Duration::MAX),
+            ms => Some(Duration::from_millis(ms.into())),
+        }
+    }
+
+    fn to_failure(&self) -> Failure {
+        *self
+    }
+}
+
+/// Converts a duration to milliseconds. Only `Duration::MAX` becomes [`FOREVER`].
+pub(crate) fn milliseconds(duration: Duration) -> u32 {
+    if duration == Duration::MAX {
+        return FOREVER;
+    }
+    u32::try_from(duration.as_millis()).map_or(FOREVER - 1, |ms| ms.min(FOREVER - 1))
 }

@@ -103,4 +103,6 @@ stop_reasons! {
     /// The timeout of a unique request is more than half of the
     /// [deduplication window](super::Options::dedup_window_ms). Nothing was sent.
     11 DedupWindow "dedup_window" "the timeout exceeds half of the deduplication window"
+    /// The [budget](super::Budget) denied a retry.
+    12 Budget "budget" "the retry budget is exhausted"
 }

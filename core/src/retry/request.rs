@@ -1,13 +1,13 @@
-//! The state machine for a single request, which combines the safety rules with the budget.
+//! The state machine for a single request, which combines the safety rules with the backoff.
 
-use super::budget::BudgetState;
+use super::backoff;
+use super::budget::Budget;
 use super::operation::Operation;
 use super::options::{FOREVER, Failure, Options};
 use super::outcome::{Outcome, StopReason};
 use super::retry_after::NEVER;
 use super::safety::{self, Decision, Event, History, Verification};
 use crate::doubt::{Doubt, Facts};
-use crate::health::Health;
 use crate::kind::Kind;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost};
@@ -15,22 +15,12 @@ use crate::vocabulary::{Advice, Effect, Lost};
 /// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case
 /// the clock steps backward.
 const MAX_TIMEOUT_MS: u32 = i32::MAX as u32 - 0xffff;
-/// If the timeout is below this threshold, each wait is limited to an eighth of the timeout.
-const SHORT_TIMEOUT_MS: u32 = 4_000;
-/// The longest delay before a retry that needs no token or can pay one. A request that has no token
-/// also checks for one at about twice this interval.
-const SHORT_DELAY_MS: u32 = 100;
-/// How long "not the leader" is taken to mean that an election is under way.
-const ELECTION_MS: u32 = 10_000;
-/// A refused request makes another attempt if its deadline is further away than this.
-const LATE_MS: u32 = 5_000;
-/// The backoff that does not involve the budget doubles from twice this value.
-const BACKOFF_UNIT_MS: u32 = 5;
-const MAX_DOUBLINGS: u32 = 8;
+/// How long before the deadline the last attempt starts. It allows for a sleep that ends late.
+const LAST_ATTEMPT_MS: u32 = 20;
 /// Calls that continue an attempt are at most 2^5 ms apart.
 const MAX_CONTINUE_DOUBLINGS: u8 = 5;
 /// How many times a verification may find nothing. With the backoff, this takes about two seconds.
-const MAX_NOT_FOUND: u8 = 9;
+const MAX_NOT_FOUND: u8 = 10;
 /// The delay that `poll` returns while a result is outstanding.
 const IN_FLIGHT_WAIT_MS: u32 = 1_000;
 
@@ -46,13 +36,19 @@ const DONE: u8 = 4;
 const CAN_VERIFY: u8 = 1;
 /// An attempt or a verification has started, and its result has not been reported.
 const IN_FLIGHT: u8 = 2;
-/// The latest attempt paid a token.
-const PAID: u8 = 4;
+/// A pause has been shortened to fit the deadline, which happens only once.
+const SHORTENED: u8 = 4;
 const LOST_LEADER: u8 = 8;
+// The fields of `History` with these names.
+const KEY_WAS_REJECTED: u8 = 16;
+const WAS_VERIFIED: u8 = 32;
 
 /// What the caller should do next; see [`Request::poll`].
+///
+/// A later release may add a step, but returns it only to callers that opt in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
+#[non_exhaustive]
 pub enum Step {
     /// Send the request, and report the result.
     Send,
@@ -71,28 +67,30 @@ pub enum Step {
 /// Call [`poll`](Self::poll) to get the next step, and report each result exactly once. A result
 /// that `poll` did not ask for stops the request in doubt, with [`StopReason::Misuse`]. `now` is a
 /// monotonic time in milliseconds and may wrap around. `random` is any number whose low 15 bits are
-/// random. Pass the same [`BudgetState`] to every call. See the [module documentation](super) for
-/// an example.
+/// random. See the [module documentation](super) for an example.
 ///
-/// Every bit pattern is valid, and an all-zero value represents a failed request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// A request cannot be copied, because a failure that is reported to a copy would be lost:
+///
+/// ```compile_fail,E0599
+/// # use derrno::retry::{Operation, Options, Request};
+/// Request::new(&Options::new(0, Operation::WRITE), 0).clone();
+/// ```
+// C callers own the memory, so every bit pattern must be valid. All zeros is a failed request.
+#[derive(Debug)]
 #[repr(C)]
 pub struct Request {
     created_at: u32,
     timeout_ms: u32,
     min_pause_ms: u32,
-    max_pause_ms: u32,
+    /// The difference between the longest and the shortest pause.
+    spread_ms: u32,
     /// The earliest time at which the next step may start.
     ready_at: u32,
     /// The earliest time for the next attempt, which verifications do not change.
     resend_at: u32,
-    /// The time from which the next attempt needs no token.
-    free_at: u32,
     attempts: u32,
-    /// The budget's round when the latest attempt started.
-    round: u16,
+    facts: u16,
     operation: Operation,
-    facts: u8,
     phase: u8,
     flags: u8,
     /// The bits of [`History::doubt`].
@@ -104,7 +102,7 @@ pub struct Request {
     follow_ups: u8,
     /// How many of those verifications found nothing.
     not_found: u8,
-    reserved: u8,
+    reserved: [u8; 2],
 }
 
 impl Request {
@@ -119,10 +117,9 @@ impl Request {
             FOREVER => FOREVER,
             finite => at_most(finite, MAX_TIMEOUT_MS),
         };
-        let max_pause_ms = match options.max_pause_ms {
-            0 if timeout_ms < SHORT_TIMEOUT_MS => timeout_ms / 8,
-            0 => MAX_TIMEOUT_MS,
-            stated => stated,
+        let spread_ms = match options.max_pause_ms {
+            0 => u32::MAX,
+            stated => stated.saturating_sub(options.min_pause_ms),
         };
         // An earlier request may have stored this write, even if this one never sends anything.
         let is_resumed =
@@ -136,14 +133,12 @@ impl Request {
             created_at: now,
             timeout_ms,
             min_pause_ms: at_most(options.min_pause_ms, MAX_TIMEOUT_MS),
-            max_pause_ms,
+            spread_ms,
             ready_at: now,
             resend_at: now,
-            free_at: now,
             attempts: 0,
-            round: 0,
             operation: options.operation,
-            facts: options.facts.bits() as u8,
+            facts: options.facts.bits(),
             phase,
             flags: if options.can_verify { CAN_VERIFY } else { 0 },
             doubt: doubt.bits(),
@@ -151,7 +146,7 @@ impl Request {
             lost: Lost::NOTHING,
             follow_ups: 0,
             not_found: 0,
-            reserved: 0,
+            reserved: [0; 2],
         }
     }
 
@@ -177,6 +172,8 @@ impl Request {
             || is_running && !self.operation.is(Operation::READ)
         {
             Doubt::UNKNOWN
+        } else if self.has(KEY_WAS_REJECTED) {
+            doubt.union(Doubt::EARLIER_COPY)
         } else {
             doubt
         }
@@ -224,46 +221,34 @@ impl Request {
     /// unless the options are invalid.
     ///
     /// After [`Step::Send`] or [`Step::Verify`], this method returns [`Step::Wait`] until the
-    /// result is reported, even past the deadline.
-    pub fn poll(&mut self, budget: &mut BudgetState, now: u32) -> Step {
+    /// result is reported, even past the deadline. No attempt but the first starts after the
+    /// deadline, but one verification can.
+    pub fn poll(&mut self, now: u32) -> Step {
         if self.is_finished() {
             return Step::Finished(self.outcome());
         }
         if self.has(IN_FLIGHT) {
             return Step::Wait(IN_FLIGHT_WAIT_MS);
         }
-        if self.attempts > 0 {
-            let wait = until(self.ready_at, now);
-            if wait >= self.remaining_ms(now) {
-                self.stop(StopReason::Deadline);
+        let wait = until(self.ready_at, now);
+        if self.attempts > 0 && wait >= self.remaining_ms(now) {
+            if self.phase == CONTINUE {
+                // The open call is abandoned, like one that timed out.
+                self.doubt = self.doubt().bits();
+                self.set(LOST_LEADER, true);
+            }
+            self.advance(Event::Deadline);
+            if self.is_finished() {
                 return Step::Finished(self.outcome());
             }
-            if wait > 0 {
-                return Step::Wait(wait);
-            }
-        }
-        if self.phase == SEND {
-            let pause = until(self.free_at, now);
-            let needs_token = pause > 0 && self.attempts > 0;
-            if !needs_token || budget.try_pay(now) {
-                self.set(PAID, needs_token);
-                self.attempts = self.attempts.saturating_add(1);
-                (self.round, self.follow_ups, self.not_found) = (budget.round, 0, 0);
-            } else {
-                // `free_at` is random, so requests that wait for a token do not poll in step.
-                let recheck = 2 * SHORT_DELAY_MS + jitter(self.free_at, SHORT_DELAY_MS);
-                let remaining = self.remaining_ms(now);
-                if pause < remaining || remaining > recheck.max(self.timeout_ms / 8) {
-                    return Step::Wait(pause.min(recheck));
-                }
-                // Stop waiting for a token while there is still time to verify.
-                self.advance(Event::OutOfAttempts(StopReason::Deadline));
-                if self.is_finished() {
-                    return Step::Finished(self.outcome());
-                }
-            }
+        } else if self.attempts > 0 && wait > 0 {
+            return Step::Wait(wait);
         }
         self.set(IN_FLIGHT, true);
+        if self.phase == SEND {
+            self.attempts = self.attempts.saturating_add(1);
+            (self.follow_ups, self.not_found) = (0, 0);
+        }
         if self.phase == VERIFY {
             Step::Verify
         } else {
@@ -271,11 +256,13 @@ impl Request {
         }
     }
 
-    /// Records that the attempt succeeded.
-    pub fn report_success(&mut self, budget: &mut BudgetState, now: u32) {
+    /// Records that the attempt succeeded. Pass the same `budget`, or `None`, to every report.
+    pub fn report_success(&mut self, budget: Option<&Budget>) {
         if self.take_result(false) {
-            budget.on_response(self.attempts > 1, now);
             self.phase = DONE;
+            if let Some(budget) = budget {
+                budget.record_success();
+            }
         }
     }
 
@@ -283,8 +270,8 @@ impl Request {
     /// error.
     pub fn report_failure(
         &mut self,
-        budget: &mut BudgetState,
         failure: &Failure,
+        budget: Option<&Budget>,
         now: u32,
         random: u32,
     ) {
@@ -296,8 +283,8 @@ impl Request {
             Verdict::from_kind(Kind::UNKNOWN)
         } else {
             // Passing the failure's own facts again keeps the reasons for doubt that they added.
-            let facts = Facts::from_bits(self.facts as u16).union(failure.status.facts());
-            failure.verdict.given(facts)
+            let facts = Facts::from_bits(self.facts).union(failure.status.facts());
+            safety::for_attempt(self.operation, failure.verdict, facts)
         };
         self.note_losses(verdict, failure.unsent);
         self.advance(match (failure.unsent, was_continued) {
@@ -313,14 +300,40 @@ impl Request {
             return;
         }
         self.follow_ups = 0;
-        let (ready, free) = self.delays(budget, verdict, now, random);
-        self.schedule(ready, free, failure.retry_after_ms, now, random);
+        let is_charged =
+            safety::obstacle(self.operation, verdict).is_none() && !backoff::is_contention(verdict);
+        let is_denied = is_charged && budget.is_some_and(|budget| !budget.record_failure());
+        if self.is_finished() {
+            return;
+        }
+        let pause = if verdict.advice() == Advice::RETRY_NOW && self.attempts == 1 {
+            self.min_pause_ms
+        } else {
+            let cap = backoff::cap(verdict, now.wrapping_sub(self.created_at));
+            self.pause(self.attempts, cap, now, random)
+        };
+        let asked = failure.retry_after_ms.min(MAX_TIMEOUT_MS);
+        let pause = pause.max((asked + backoff::jitter(random, asked / 8)).min(MAX_TIMEOUT_MS));
+        if failure.retry_after_ms == NEVER {
+            self.advance(Event::OutOfAttempts(StopReason::Pushback));
+        } else if is_denied {
+            self.advance(Event::OutOfAttempts(StopReason::Budget));
+        } else if self.phase == SEND && pause >= self.remaining_ms(now) {
+            self.advance(Event::OutOfAttempts(StopReason::Deadline));
+        }
+        self.resend_at = now.wrapping_add(pause);
+        self.ready_at = if self.phase == VERIFY {
+            now
+        } else {
+            self.resend_at
+        };
     }
 
     /// Records the result of [`Step::Verify`]. If the check itself failed, pass its verdict.
     ///
-    /// A check that failed with a retryable error is repeated until the deadline. Any other error
-    /// counts as [`Verification::NotFound`].
+    /// A check that failed with a retryable error is repeated until the deadline. An error of the
+    /// kind [`Kind::NOT_FOUND`] counts as [`Verification::NotFound`]. After any other error, the
+    /// check is repeated for about two seconds, and the request then stops in doubt.
     pub fn report_verification(
         &mut self,
         result: Result<Verification, Verdict>,
@@ -340,14 +353,17 @@ impl Request {
         self.note_losses(result.err().unwrap_or(Verdict::OK), result.is_err());
         self.advance(event);
         if self.phase == SEND {
-            // The write was ruled out. The server has just answered, so the budget's pause is not
-            // needed, but the delay that the caller or the server asked for still applies.
-            (self.ready_at, self.free_at) = (self.resend_at, self.resend_at);
+            self.ready_at = self.resend_at; // the write was ruled out
         } else if self.phase == VERIFY {
             self.follow_ups = self.follow_ups.saturating_add(1);
             self.not_found = self.not_found.saturating_add(u8::from(!is_outage));
-            let wait = self.limit(backoff(self.follow_ups.into(), random));
-            self.ready_at = now.wrapping_add(wait);
+            let cap = match result {
+                Err(verdict) if is_outage => {
+                    backoff::cap(verdict, now.wrapping_sub(self.created_at))
+                }
+                _ => backoff::OUTAGE_CAP_MS,
+            };
+            self.ready_at = now.wrapping_add(self.pause(self.follow_ups.into(), cap, now, random));
             if self.not_found >= MAX_NOT_FOUND {
                 self.stop(
                     StopReason::from_number(self.reason).unwrap_or(StopReason::NotIdempotent),
@@ -362,6 +378,13 @@ impl Request {
         if !self.is_finished() {
             self.stop(StopReason::Cancelled);
         }
+    }
+
+    /// Stops the request in doubt with [`StopReason::Misuse`], even if it has finished.
+    #[doc(hidden)]
+    pub fn report_misuse(&mut self) {
+        (self.phase, self.reason) = (STOPPED, StopReason::Misuse as u8);
+        self.doubt = Doubt::UNKNOWN.bits();
     }
 
     const fn has(&self, flag: u8) -> bool {
@@ -390,8 +413,7 @@ impl Request {
         }
         let is_expected = was_in_flight && (self.phase == VERIFY) == of_verification;
         if !is_expected {
-            (self.phase, self.reason) = (STOPPED, StopReason::Misuse as u8);
-            self.doubt = Doubt::UNKNOWN.bits();
+            self.report_misuse();
         }
         is_expected
     }
@@ -401,6 +423,8 @@ impl Request {
         let mut history = History {
             doubt: Doubt::from_bits(self.doubt),
             obstacle: StopReason::from_number(self.reason),
+            key_was_rejected: self.has(KEY_WAS_REJECTED),
+            was_verified: self.has(WAS_VERIFIED),
         };
         self.phase = match safety::decide(self.operation, self.has(CAN_VERIFY), &mut history, event)
         {
@@ -415,6 +439,8 @@ impl Request {
         };
         self.doubt = history.doubt.bits();
         self.reason = history.obstacle.map_or(0, |reason| reason as u8);
+        self.set(KEY_WAS_REJECTED, history.key_was_rejected);
+        self.set(WAS_VERIFIED, history.was_verified);
     }
 
     /// Records what must be replaced. A step that did not reach the server has not shown that the
@@ -422,8 +448,16 @@ impl Request {
     fn note_losses(&mut self, verdict: Verdict, keep_earlier: bool) {
         let lost_leader = verdict.advice() == Advice::REFRESH
             || matches!(
-                verdict.kind().health(),
-                Health::Unreachable | Health::NoLeader | Health::TimedOut
+                verdict.kind(),
+                Kind::NO_LEADER
+                    | Kind::LEADERSHIP_LOST
+                    | Kind::NO_QUORUM
+                    | Kind::UNAVAILABLE
+                    | Kind::CONNECTION_LOST
+                    | Kind::TIMEOUT
+                    | Kind::IO
+                    | Kind::PROTOCOL
+                    | Kind::INTERNAL
             );
         self.set(
             LOST_LEADER,
@@ -434,101 +468,18 @@ impl Request {
         }
     }
 
-    /// Records a failure in the budget, and returns the delays before a retry with a token and
-    /// before one without.
-    fn delays(
-        &self,
-        budget: &mut BudgetState,
-        verdict: Verdict,
-        now: u32,
-        random: u32,
-    ) -> (u32, u32) {
-        let own = if verdict.advice() == Advice::RETRY_NOW && self.attempts == 1 {
-            0
-        } else {
-            backoff(self.attempts, random)
-        };
-        let short = own.min(1 + jitter(random, SHORT_DELAY_MS));
-        let mut health = verdict.kind().health();
-        if verdict.kind() == Kind::NOT_LEADER {
-            if until(now, self.created_at) < ELECTION_MS {
-                budget.on_redirect();
-                return (short, short);
-            }
-            health = Health::NoLeader;
+    /// Returns the backoff, fitted to the caller's limits and to the deadline.
+    fn pause(&mut self, failures: u32, cap: u32, now: u32, random: u32) -> u32 {
+        // Adding the shortest pause, rather than rounding up to it, keeps the jitter.
+        let backoff = backoff::pause(failures, cap.min(self.spread_ms), random);
+        let mut pause = self.min_pause_ms.wrapping_add(backoff);
+        let latest = self.remaining_ms(now).saturating_sub(LAST_ATTEMPT_MS);
+        if pause > latest && !self.has(SHORTENED) {
+            self.set(SHORTENED, true);
+            pause = latest.max(self.min_pause_ms);
         }
-        match health {
-            Health::Healthy => budget.on_response(self.has(PAID), now),
-            Health::NoSignal => {}
-            _ => {
-                let round = (!self.has(PAID)).then_some(self.round);
-                let was_calm = budget.is_calm(now);
-                let mut pause = budget.on_failure(health, round, now).min(self.max_pause_ms);
-                pause -= jitter(random, pause / 2);
-                // One more attempt from every request would keep a busy server overloaded, so a
-                // pause is shortened to fit the deadline only in these two cases.
-                let remaining = self.remaining_ms(now);
-                let was_refused = !matches!(health, Health::Overloaded | Health::TimedOut);
-                if was_calm && health != Health::TimedOut {
-                    pause = 0;
-                } else if pause >= remaining && (was_calm || was_refused && remaining > LATE_MS) {
-                    pause = remaining - remaining / 8 - jitter(random, remaining / 8);
-                }
-                return (short, short.max(pause));
-            }
-        }
-        (own, own)
+        pause.max(1)
     }
-
-    /// Fits the delays to the caller's limits, the server's request and the deadline.
-    fn schedule(&mut self, ready: u32, free: u32, retry_after_ms: u32, now: u32, random: u32) {
-        let asked = retry_after_ms.min(MAX_TIMEOUT_MS);
-        let asked = (asked + jitter(random, asked / 8)).min(MAX_TIMEOUT_MS);
-        let ready = self.limit(ready).max(asked);
-        let free = if asked > 0 { ready } else { self.limit(free) };
-        (self.resend_at, self.free_at) = (now.wrapping_add(ready), now.wrapping_add(free));
-        if self.is_finished() {
-            return;
-        }
-        // Resends can keep failing until the deadline, so the end of the timeout is left to
-        // `verify`.
-        let reserved = if self.has(CAN_VERIFY) && self.doubt != 0 {
-            self.timeout_ms / 8
-        } else {
-            0
-        };
-        if retry_after_ms == NEVER {
-            self.advance(Event::OutOfAttempts(StopReason::Pushback));
-        } else if self.phase == SEND && ready + reserved >= self.remaining_ms(now) {
-            self.advance(Event::OutOfAttempts(StopReason::Deadline));
-        }
-        self.ready_at = if self.phase == VERIFY {
-            now
-        } else {
-            self.resend_at
-        };
-    }
-
-    /// Applies the caller's shortest and longest pause.
-    fn limit(&self, wait: u32) -> u32 {
-        wait.min(self.max_pause_ms.max(1)).max(self.min_pause_ms)
-    }
-}
-
-/// Returns a random delay whose upper bound is 10 ms after the first failure, and doubles with each
-/// failure up to 1.28 s.
-fn backoff(failures: u32, random: u32) -> u32 {
-    1 + jitter(random, BACKOFF_UNIT_MS << failures.min(MAX_DOUBLINGS))
-}
-
-/// Maps `random` to a number below `n`, or to 0 if `n` is 0. Only the low 15 bits of `random` need
-/// to be random.
-///
-/// This uses two 16-bit products because a Cortex-M0 has no 64-bit multiplication.
-#[cfg_attr(not(target_pointer_width = "64"), inline(never))]
-fn jitter(random: u32, n: u32) -> u32 {
-    let fraction = random.wrapping_mul(0x9e37_79b1) >> 16;
-    (n >> 16) * fraction + (((n & 0xffff) * fraction) >> 16)
 }
 
 /// Returns the time from `now` to `then`, or 0 if `then` has passed.
@@ -541,4 +492,4 @@ const fn at_most(value: u32, limit: u32) -> u32 {
     if value > limit { limit } else { value }
 }
 
-const _: () = assert!(size_of::<Request>() == 44 && align_of::<Request>() == 4);
+const _: () = assert!(size_of::<Request>() == 40 && align_of::<Request>() == 4);

@@ -63,23 +63,24 @@ pub fn fauna(body: &[u8]) -> u32 {
     if hit.is_some() { 1_000 } else { 0 }
 }
 
-/// Converts the `pressure` field of a Fluss put response to a delay. The argument is the bit
-/// pattern of an `f32` from 0 to 1.
+/// Converts the `pressure` field of a Fluss put response to a delay. It ranges from 0 to 1.
 ///
 /// As in Fluss's own writer, the delay is 3 s times the square of the pressure.
 ///
-/// Error code 72 implies full pressure, so use `fluss(1_f32.to_bits())`, which returns 3000.
+/// Error code 72 implies full pressure, so use `fluss(1.0)`, which returns 3000.
 /// Returns 0 for a negative value or NaN.
 ///
 /// ```
 /// use derrno::retry::retry_after::fluss;
-/// assert_eq!(fluss(0.5_f32.to_bits()), 750);
-/// assert_eq!(fluss(f32::NAN.to_bits()), 0);
+/// assert_eq!(fluss(0.5), 750);
+/// assert_eq!(fluss(f32::NAN), 0);
 /// ```
 #[must_use]
-pub fn fluss(pressure: u32) -> u32 {
+pub fn fluss(pressure: f32) -> u32 {
     const ONE: u32 = 127 << 23;
     const INFINITE: u32 = 255 << 23;
+    // Working on the bits keeps floating-point routines out of firmware.
+    let pressure = pressure.to_bits();
     if pressure > INFINITE {
         return 0; // negative, or not a number
     }

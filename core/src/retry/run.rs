@@ -1,23 +1,20 @@
 //! The retry loop. There is a single implementation, which is async; the blocking functions poll
 //! it.
 
-use core::future::Ready;
-#[cfg(feature = "std")]
-use core::future::ready;
+use core::future::{Ready, ready};
 use core::ops::RangeInclusive;
 use core::sync::atomic::{AtomicBool, Ordering};
 use core::time::Duration;
 
-use super::budget::BudgetState;
+use super::budget::Budget;
 use super::clock::Clock;
-use super::error::{RetryError, ToFailure};
+use super::error::RetryError;
 use super::operation::Operation;
-use super::options::{FOREVER, Failure, Options};
+use super::options::{FOREVER, Failure, Options, milliseconds};
 use super::outcome::StopReason;
 use super::request::{Request, Step};
 use super::safety::Verification;
-use super::shared::Budget;
-use crate::{Effect, Facts, Lost};
+use crate::{Effect, Facts, Lost, ToStatus};
 
 /// How often a sleeping loop checks the flag passed to [`Retry::cancel_on`].
 const CANCEL_CHECK_MS: u32 = 100;
@@ -29,7 +26,7 @@ const CANCEL_CHECK_MS: u32 = 100;
 /// use derrno::codes::zookeeper;
 /// use derrno::{Operation, retry};
 ///
-/// let mut responses = [Err(derrno::Status::from_code(zookeeper::CONNECTIONLOSS)), Ok("data")].into_iter();
+/// let mut responses = [Err(zookeeper::from_client(-4, 0)), Ok("data")].into_iter();
 /// let data = retry(Duration::from_secs(30), Operation::READ, || responses.next().unwrap());
 /// assert_eq!(data.unwrap(), "data");
 /// ```
@@ -39,7 +36,7 @@ const CANCEL_CHECK_MS: u32 = 100;
 /// # Errors
 /// Returns a [`RetryError`], which indicates whether the request may have been applied.
 #[cfg(feature = "std")]
-pub fn retry<T, E: ToFailure>(
+pub fn retry<T, E: ToStatus>(
     timeout: Duration,
     operation: Operation,
     mut send: impl FnMut() -> Result<T, E>,
@@ -55,11 +52,9 @@ pub fn retry<T, E: ToFailure>(
 /// # fn get() -> Result<u32, derrno::Status> { Ok(7) }
 /// use std::time::Duration;
 /// use derrno::Operation;
-/// use derrno::retry::{Budget, Retry};
+/// use derrno::retry::Retry;
 ///
-/// static BUDGET: Budget = Budget::new(); // for all requests to this server
-///
-/// let retry = Retry::new(Duration::from_secs(30), Operation::READ.new_session()).budget(&BUDGET);
+/// let retry = Retry::new(Duration::from_secs(30), Operation::READ.new_session());
 /// let value = retry.run(|attempt| {
 ///     if attempt.lost_leader {
 ///         find_leader();
@@ -70,8 +65,9 @@ pub fn retry<T, E: ToFailure>(
 /// # }
 /// ```
 ///
-/// The bound `C: Classifier<E>` holds if the error implements [`ToStatus`](crate::ToStatus), or after
-/// [`classify_with`](Self::classify_with).
+/// The bound `C: Classifier<E>` holds if the error implements [`ToStatus`], or after
+/// [`classify_with`](Self::classify_with). The bounds on `V` hold unless the function passed to
+/// [`verify_with`](Self::verify_with) has the wrong signature.
 ///
 /// If the options [contradict each other](Options), the request fails before its first attempt.
 ///
@@ -82,9 +78,10 @@ pub fn retry<T, E: ToFailure>(
 /// An `io::Error` does not say whether it came from connecting, so a refused connection is in doubt
 /// unless you [add `NOT_SENT`](crate::codes::errno::from_io).
 #[derive(Clone, Copy)]
-pub struct Retry<'a, C = DefaultClassifier> {
+pub struct Retry<'a, C = DefaultClassifier, V = NoVerifier> {
     options: Options,
     classifier: C,
+    verifier: V,
     budget: Option<&'a Budget>,
     cancel_on: Option<&'a AtomicBool>,
 }
@@ -100,34 +97,89 @@ pub struct Attempt {
     pub lost: Lost,
     /// Whether to look up the leader first; see [`Request::lost_leader`].
     pub lost_leader: bool,
-    /// The time until the deadline, or `Duration::MAX` if there is none.
+    /// The time until the deadline, or `Duration::MAX` if there is none. The last call to `verify`
+    /// can start after the deadline, so do not give its read a timeout of zero.
     pub remaining: Duration,
 }
 
-/// Uses the error's own [`ToFailure`] implementation.
+/// Uses the error's own [`ToStatus`] implementation.
 #[derive(Clone, Copy, Debug)]
 pub struct DefaultClassifier;
 
 /// Either [`DefaultClassifier`] or the function passed to [`Retry::classify_with`].
 #[doc(hidden)]
+#[diagnostic::on_unimplemented(
+    message = "the retry loop cannot classify errors of type `{E}`",
+    label = "add `.classify_with(...)` before this call",
+    note = "pass a function from `&{E}` to a `Status`, such as `derrno_clients::from_error`"
+)]
 pub trait Classifier<E> {
     fn failure(&self, error: &E) -> Failure;
 }
 
-impl<E: ToFailure> Classifier<E> for DefaultClassifier {
+#[diagnostic::do_not_recommend]
+impl<E: ToStatus> Classifier<E> for DefaultClassifier {
     fn failure(&self, error: &E) -> Failure {
         error.to_failure()
     }
 }
 
-impl<E, R: ToFailure, F: Fn(&E) -> R> Classifier<E> for F {
+#[diagnostic::do_not_recommend]
+impl<E, R: ToStatus, F: Fn(&E) -> R> Classifier<E> for F {
     fn failure(&self, error: &E) -> Failure {
         self(error).to_failure()
     }
 }
 
-/// The type of an absent `verify` callback.
-type NoVerify<T, E> = fn(Attempt) -> Ready<Result<Verification<T>, E>>;
+/// Stands in for an absent `verify` callback, which is never called.
+#[derive(Clone, Copy, Debug)]
+pub struct NoVerifier;
+
+/// Either [`NoVerifier`] or the function passed to [`Retry::verify_with`], for a blocking loop.
+#[cfg(feature = "std")]
+#[doc(hidden)]
+pub trait Verifier<T, E> {
+    fn verify(&mut self, attempt: Attempt) -> Result<Verification<T>, E>;
+}
+
+#[cfg(feature = "std")]
+impl<T, E> Verifier<T, E> for NoVerifier {
+    fn verify(&mut self, _: Attempt) -> Result<Verification<T>, E> {
+        Ok(Verification::NotFound)
+    }
+}
+
+#[cfg(feature = "std")]
+impl<T, E, F: FnMut(Attempt) -> Result<Verification<T>, E>> Verifier<T, E> for F {
+    fn verify(&mut self, attempt: Attempt) -> Result<Verification<T>, E> {
+        self(attempt)
+    }
+}
+
+/// The same for an async loop.
+#[doc(hidden)]
+pub trait AsyncVerifier<T, E> {
+    type Future: Future<Output = Result<Verification<T>, E>>;
+    fn verify(&mut self, attempt: Attempt) -> Self::Future;
+}
+
+impl<T, E> AsyncVerifier<T, E> for NoVerifier {
+    type Future = Ready<Result<Verification<T>, E>>;
+    fn verify(&mut self, _: Attempt) -> Self::Future {
+        ready(Ok(Verification::NotFound))
+    }
+}
+
+impl<T, E, F, R> AsyncVerifier<T, E> for F
+where
+    F: FnMut(Attempt) -> R,
+    R: Future<Output = Result<Verification<T>, E>>,
+{
+    type Future = R;
+    fn verify(&mut self, attempt: Attempt) -> R {
+        self(attempt)
+    }
+}
 
 impl Retry<'_> {
     /// Creates a retry loop that stops retrying once `timeout` has elapsed.
@@ -140,13 +192,14 @@ impl Retry<'_> {
         Retry {
             options: Options::new(milliseconds(timeout), operation),
             classifier: DefaultClassifier,
+            verifier: NoVerifier,
             budget: None,
             cancel_on: None,
         }
     }
 }
 
-impl<'a, C> Retry<'a, C> {
+impl<'a, C, V> Retry<'a, C, V> {
     /// States facts that hold for every attempt, such as [`Facts::UNREPLICATED`].
     #[must_use]
     pub fn facts(mut self, facts: Facts) -> Self {
@@ -155,18 +208,52 @@ impl<'a, C> Retry<'a, C> {
     }
 
     /// Sets a function that maps an error to a [`Status`](crate::Status), a [`Failure`] or any
-    /// other [`ToFailure`] type.
+    /// other [`ToStatus`] type.
     #[must_use]
-    pub fn classify_with<E, R: ToFailure, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F> {
+    pub fn classify_with<E, R: ToStatus, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F, V> {
         Retry {
             options: self.options,
             classifier,
+            verifier: self.verifier,
             budget: self.budget,
             cancel_on: self.cancel_on,
         }
     }
 
-    /// Sets the budget shared by all requests to this server.
+    /// Sets a function that checks whether the request was applied. It returns a
+    /// `Result<Verification<T>, E>`, or for an async loop, a future of one.
+    ///
+    /// The loop calls it if the request is in doubt and cannot be resent, at least once even after
+    /// the deadline. For a unique request, it also calls it if the key is rejected, so calling
+    /// again with the same key succeeds. See [`Request::report_verification`] for its errors, which
+    /// the loop does not return.
+    ///
+    /// ```
+    /// # #[cfg(feature = "std")] {
+    /// use std::time::Duration;
+    /// use derrno::Operation;
+    /// use derrno::codes::zookeeper;
+    /// use derrno::retry::{Retry, Verification};
+    ///
+    /// let create = |_| Err(zookeeper::from_client(-4, 0)); // stored, but the response was lost
+    /// let read_back = |_| Ok(Verification::Found("/jobs/7"));
+    /// let retry = Retry::new(Duration::from_secs(30), Operation::WRITE);
+    /// assert_eq!(retry.verify_with(read_back).run(create), Ok("/jobs/7"));
+    /// # }
+    /// ```
+    #[must_use]
+    pub fn verify_with<R, F: FnMut(Attempt) -> R>(mut self, verifier: F) -> Retry<'a, C, F> {
+        self.options.can_verify = true;
+        Retry {
+            options: self.options,
+            classifier: self.classifier,
+            verifier,
+            budget: self.budget,
+            cancel_on: self.cancel_on,
+        }
+    }
+
+    /// Sets a [`Budget`], which all requests to this server share. There is none by default.
     #[must_use]
     pub fn budget(mut self, budget: &'a Budget) -> Self {
         self.budget = Some(budget);
@@ -183,8 +270,8 @@ impl<'a, C> Retry<'a, C> {
     }
 
     /// States how long the server remembers the key of a unique request: `Duration::MAX` for a
-    /// primary key or a path. The default is two minutes, and the timeout must not exceed half of
-    /// the window; see [`Options::dedup_window_ms`].
+    /// primary key or a path. The timeout must not exceed half of the window, or one minute if you
+    /// state none; see [`Options::dedup_window_ms`].
     #[must_use]
     pub fn dedup_window(mut self, window: Duration) -> Self {
         self.options.dedup_window_ms = milliseconds(window).max(1);
@@ -207,48 +294,21 @@ impl<'a, C> Retry<'a, C> {
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     #[cfg(feature = "std")]
     pub fn run<T, E>(
-        &self,
+        mut self,
         mut send: impl FnMut(Attempt) -> Result<T, E>,
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
+        V: Verifier<T, E>,
     {
-        block_on(self.run_async(sleep, |attempt| ready(send(attempt))))
-    }
-
-    /// Like [`run`](Self::run), but calls `verify` if the request is in doubt and cannot be resent.
-    ///
-    /// If `verify` fails with a retryable error, it is called again until the deadline. Any other
-    /// error counts as [`Verification::NotFound`] and is discarded.
-    ///
-    /// ```
-    /// use std::time::Duration;
-    /// use derrno::Operation;
-    /// use derrno::codes::zookeeper;
-    /// use derrno::retry::{Retry, Verification};
-    ///
-    /// let create = |_| Err(derrno::Status::from_code(zookeeper::CONNECTIONLOSS)); // stored, but the response was lost
-    /// let read_back = |_| Ok(Verification::Found("/jobs/7"));
-    /// let retry = Retry::new(Duration::from_secs(30), Operation::WRITE);
-    /// assert_eq!(retry.run_with_verify(create, read_back), Ok("/jobs/7"));
-    /// ```
-    ///
-    /// # Errors
-    /// Returns a [`RetryError`], which indicates whether the request may have been applied.
-    #[cfg(feature = "std")]
-    pub fn run_with_verify<T, E>(
-        &self,
-        mut send: impl FnMut(Attempt) -> Result<T, E>,
-        mut verify: impl FnMut(Attempt) -> Result<Verification<T>, E>,
-    ) -> Result<T, RetryError<E>>
-    where
-        C: Classifier<E>,
-    {
-        block_on(self.run_async_with_verify(
-            sleep,
-            |attempt| ready(send(attempt)),
-            |attempt| ready(verify(attempt)),
-        ))
+        let retry = Retry {
+            options: self.options,
+            classifier: self.classifier,
+            verifier: |attempt| ready(self.verifier.verify(attempt)),
+            budget: self.budget,
+            cancel_on: self.cancel_on,
+        };
+        block_on(retry.run_async(sleep, |attempt| ready(send(attempt))))
     }
 
     /// Runs one request asynchronously. `clock` is a sleep function such as `tokio::time::sleep`,
@@ -261,16 +321,17 @@ impl<'a, C> Retry<'a, C> {
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     pub async fn run_async<T, E, F>(
-        &self,
+        self,
         clock: impl Clock,
         mut send: impl FnMut(Attempt) -> F,
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
+        V: AsyncVerifier<T, E>,
         F: Future<Output = Result<T, E>>,
     {
         let send = |(), attempt| with_unit(send(attempt));
-        self.drive(clock, (), send, None::<NoVerify<T, E>>).await
+        self.drive(clock, (), send).await
     }
 
     /// Like [`run_async`](Self::run_async), but takes an async closure that borrows something
@@ -282,64 +343,41 @@ impl<'a, C> Retry<'a, C> {
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     pub async fn run_async_mut<T, E, S>(
-        &self,
+        self,
         clock: impl Clock,
         send: S,
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
+        V: AsyncVerifier<T, E>,
         S: AsyncFnMut(Attempt) -> Result<T, E>,
     {
         let call = |mut send: S, attempt| async move { (send(attempt).await, send) };
-        self.drive(clock, send, call, None::<NoVerify<T, E>>).await
-    }
-
-    /// Like [`run_async`](Self::run_async), but calls `verify` if the request is in doubt and
-    /// cannot be resent.
-    ///
-    /// # Errors
-    /// Returns a [`RetryError`], which indicates whether the request may have been applied.
-    pub async fn run_async_with_verify<T, E, F, V>(
-        &self,
-        clock: impl Clock,
-        mut send: impl FnMut(Attempt) -> F,
-        verify: impl FnMut(Attempt) -> V,
-    ) -> Result<T, RetryError<E>>
-    where
-        C: Classifier<E>,
-        F: Future<Output = Result<T, E>>,
-        V: Future<Output = Result<Verification<T>, E>>,
-    {
-        let send = |(), attempt| with_unit(send(attempt));
-        self.drive(clock, (), send, Some(verify)).await
+        self.drive(clock, send, call).await
     }
 
     /// Implements the retry loop. Each attempt takes ownership of `state` and returns it, so that
     /// the attempt's future can borrow from the state. The alternative, an `AsyncFnMut` bound,
     /// would prevent every caller's future from being `Send`.
-    async fn drive<T, E, S, F, V>(
-        &self,
+    async fn drive<T, E, S, F>(
+        mut self,
         mut clock: impl Clock,
         mut state: S,
         mut send: impl FnMut(S, Attempt) -> F,
-        mut verify: Option<impl FnMut(Attempt) -> V>,
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
         F: Future<Output = (Result<T, E>, S)>,
-        V: Future<Output = Result<Verification<T>, E>>,
+        V: AsyncVerifier<T, E>,
     {
-        let mut options = self.options;
-        options.can_verify = verify.is_some();
-        let mut request = Request::new(&options, clock.now_ms());
-        let mut own_budget = BudgetState::new();
+        let mut request = Request::new(&self.options, clock.now_ms());
         let (mut last_error, mut last_status) = (None, None);
         loop {
             if (self.cancel_on).is_some_and(|flag| flag.load(Ordering::Relaxed)) {
                 request.cancel();
             }
             let now = clock.now_ms();
-            let step = self.with_budget(&mut own_budget, |budget| request.poll(budget, now));
+            let step = request.poll(now);
             let attempt = Attempt {
                 number: request.attempts(),
                 lost: request.lost(),
@@ -349,19 +387,17 @@ impl<'a, C> Retry<'a, C> {
                     ms => Duration::from_millis(ms.into()),
                 },
             };
-            match (step, &mut verify) {
-                (Step::Wait(ms), _) => {
+            match step {
+                Step::Wait(ms) => {
                     let longest = self.cancel_on.map_or(ms, |_| CANCEL_CHECK_MS);
                     clock.sleep_ms(ms.min(longest)).await;
                 }
-                (Step::Send, _) => {
+                Step::Send => {
                     let (result, returned) = send(state, attempt).await;
-                    let now = clock.now_ms();
                     let error = match result {
                         Err(error) => error,
                         Ok(value) => {
-                            let report = |budget: &mut _| request.report_success(budget, now);
-                            self.with_budget(&mut own_budget, report);
+                            request.report_success(self.budget);
                             return Ok(value);
                         }
                     };
@@ -370,14 +406,12 @@ impl<'a, C> Retry<'a, C> {
                         // There is no value to return, so the request must not end as done.
                         failure.verdict = failure.verdict.with_effect(Effect::MAYBE_APPLIED);
                     }
-                    self.with_budget(&mut own_budget, |budget| {
-                        request.report_failure(budget, &failure, now, random);
-                    });
-                    last_status = Some(failure.status.with_facts(options.facts));
+                    request.report_failure(&failure, self.budget, clock.now_ms(), random);
+                    last_status = Some(failure.status.with_facts(self.options.facts));
                     (state, last_error) = (returned, Some(error));
                 }
-                (Step::Verify, Some(verify)) => {
-                    let result = match verify(attempt).await {
+                Step::Verify => {
+                    let result = match self.verifier.verify(attempt).await {
                         Ok(Verification::Found(value)) => return Ok(value),
                         Ok(Verification::NotFound) => Ok(Verification::NotFound),
                         Ok(Verification::RuledOut) => Ok(Verification::RuledOut),
@@ -385,7 +419,7 @@ impl<'a, C> Retry<'a, C> {
                     };
                     request.report_verification(result, clock.now_ms(), clock.random());
                 }
-                (Step::Finished(_), _) | (Step::Verify, None) => {
+                Step::Finished(_) => {
                     return Err(RetryError {
                         reason: request.stop_reason().unwrap_or(StopReason::Misuse),
                         doubt: request.doubt(),
@@ -397,20 +431,6 @@ impl<'a, C> Retry<'a, C> {
             }
         }
     }
-
-    fn with_budget<R>(&self, own: &mut BudgetState, step: impl FnOnce(&mut BudgetState) -> R) -> R {
-        match self.budget {
-            Some(shared) => shared.with(step),
-            None => step(own),
-        }
-    }
-}
-
-fn milliseconds(duration: Duration) -> u32 {
-    if duration == Duration::MAX {
-        return FOREVER;
-    }
-    u32::try_from(duration.as_millis()).map_or(FOREVER - 1, |ms| ms.min(FOREVER - 1))
 }
 
 async fn with_unit<T>(future: impl Future<Output = T>) -> (T, ()) {

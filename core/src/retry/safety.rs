@@ -4,7 +4,7 @@
 
 use super::operation::Operation;
 use super::outcome::StopReason;
-use crate::doubt::Doubt;
+use crate::doubt::{Doubt, Facts};
 use crate::kind::Kind;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost};
@@ -18,6 +18,7 @@ pub enum Verification<T = ()> {
     Found(T),
     /// The write is not there now. This proves nothing, because it may still be in a buffer, a
     /// queue or a Raft log. The loop asks again for about two seconds, and then stops in doubt.
+    /// If no attempt was in doubt, and only the key was rejected, the request fails at once.
     NotFound,
     /// The write was not applied and never can be, for example because another client holds the
     /// key. This ends the doubt about the attempts so far: the loop resends if the last error is
@@ -32,6 +33,11 @@ pub(super) struct History {
     pub(super) doubt: Doubt,
     /// Why no further attempt may be made, regardless of doubt.
     pub(super) obstacle: Option<StopReason>,
+    /// An attempt was rejected in a way that an earlier call with the same key can cause, and
+    /// `verify` has not answered since.
+    pub(super) key_was_rejected: bool,
+    /// `verify` has been called since the latest attempt.
+    pub(super) was_verified: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -43,8 +49,10 @@ pub(super) enum Event {
     Verified(Verification),
     /// The read for a verification failed.
     ReadFailed(Verdict),
-    /// The clock or the server forbids further attempts.
+    /// The clock, the server or the budget forbids further attempts.
     OutOfAttempts(StopReason),
+    /// The next step would start after the deadline.
+    Deadline,
 }
 
 #[derive(Clone, Copy)]
@@ -58,6 +66,21 @@ pub(super) enum Decision {
     Stop(StopReason),
 }
 
+/// Returns what a failure means for the whole attempt, given the facts about the failed call.
+pub(super) fn for_attempt(operation: Operation, verdict: Verdict, facts: Facts) -> Verdict {
+    if operation.is_transaction() && facts.contains(Facts::BEFORE_COMMIT) {
+        // Only a commit can apply the attempt, provided that the next one does not join its
+        // transaction. The facts that add doubt still do.
+        let lost = match verdict.lost() {
+            larger if larger.includes(Lost::TRANSACTION) => larger,
+            _ => Lost::TRANSACTION,
+        };
+        (verdict.with_effect(Effect::NOT_APPLIED).with_lost(lost)).given(facts)
+    } else {
+        verdict.given(facts)
+    }
+}
+
 /// Adds an event to the history, and returns what to do next.
 pub(super) const fn decide(
     operation: Operation,
@@ -68,6 +91,7 @@ pub(super) const fn decide(
     match event {
         Event::Failed(verdict) | Event::Unsent(verdict) => {
             let sent = matches!(event, Event::Failed(_));
+            history.was_verified = false;
             if operation.is_one_call() && !verdict.is_unlisted() {
                 match (verdict.advice(), verdict.effect()) {
                     (Advice::CONTINUE, _) => return Decision::Continue,
@@ -81,22 +105,38 @@ pub(super) const fn decide(
             }
             if sent {
                 history.doubt = history.doubt.union(doubt(operation, verdict));
+                history.key_was_rejected |= can_verify
+                    && operation.is(Operation::UNIQUE)
+                    && verdict.kind().may_be_own_write();
             }
             history.obstacle = obstacle(operation, verdict);
         }
         Event::Verified(Verification::Found(())) => return Decision::Done,
-        Event::Verified(Verification::NotFound) => {}
-        Event::Verified(Verification::RuledOut) => history.doubt = Doubt::NONE,
-        Event::ReadFailed(verdict) if loses_session(operation, verdict) => {
-            history.obstacle = Some(StopReason::SessionLost);
+        Event::Verified(answer) => {
+            if matches!(answer, Verification::RuledOut) {
+                history.doubt = Doubt::NONE;
+            }
+            (history.key_was_rejected, history.was_verified) = (false, true);
         }
-        Event::ReadFailed(_) => {}
+        Event::ReadFailed(verdict) => {
+            if loses_session(operation, verdict) {
+                history.obstacle = Some(StopReason::SessionLost);
+            }
+            // Many clients report a missing key as an error.
+            history.key_was_rejected &= !matches!(verdict.kind(), Kind::NOT_FOUND);
+            history.was_verified = true;
+        }
         Event::OutOfAttempts(reason) => history.obstacle = Some(reason),
+        Event::Deadline if history.was_verified => return Decision::Stop(StopReason::Deadline),
+        Event::Deadline if history.obstacle.is_none() => {
+            history.obstacle = Some(StopReason::Deadline);
+        }
+        Event::Deadline => {}
     }
     let in_doubt = !matches!(history.doubt, Doubt::NONE);
     match history.obstacle {
         None if !in_doubt || operation.copy_is_harmless() => Decision::Resend,
-        _ if in_doubt && can_verify => Decision::Verify,
+        _ if in_doubt && can_verify || history.key_was_rejected => Decision::Verify,
         None => Decision::Stop(StopReason::NotIdempotent),
         Some(reason) => Decision::Stop(reason),
     }
@@ -154,7 +194,8 @@ impl Verdict {
     ///
     /// This is `false` for a success, an unlisted code and a contradictory operation. It says
     /// nothing about the outcome: if you retry a request that is in doubt, it stays in doubt until
-    /// an attempt succeeds, whatever the later errors say.
+    /// an attempt succeeds, whatever the later errors say. A verdict does not carry
+    /// [`Facts::BEFORE_COMMIT`], so the loop may rerun a transaction for which this is `false`.
     ///
     /// ```
     /// use derrno::Operation;
@@ -179,6 +220,8 @@ impl Verdict {
         let mut history = History {
             doubt: Doubt::NONE,
             obstacle: None,
+            key_was_rejected: false,
+            was_verified: false,
         };
         let decision = decide(operation, false, &mut history, Event::Failed(self));
         matches!(decision, Decision::Resend | Decision::Continue)

@@ -152,7 +152,7 @@ static inline bool derrno_libpq_ready_(PGconn *conn, int operation) {
 // `retry` points to the request's struct derrno_retry. The macro reconnects only if the operation
 // has DERRNO_OP_NEW_SESSION, so that a statement never runs outside its transaction or without its
 // locks. This is a macro so that the rest of this header works without the retry loop.
-#define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->request_.operation)
+#define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->operation_)
 
 // Ends a transaction, given the `result` of its last statement. Sends COMMIT if that statement
 // succeeded, and ROLLBACK otherwise. Returns the code of the failed statement or of the COMMIT. Do

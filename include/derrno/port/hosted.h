@@ -18,20 +18,6 @@ static inline uint32_t derrno_hosted_random_(void) {
     return x ^ x >> 16;
 }
 
-// Tries to acquire a lock that is only held briefly. Spins at first, and then sleeps for 1 ms up to
-// `sleeps` times.
-static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
-    for (int turn = -200; turn < sleeps; turn++) {
-        if (derrno_os_load_(lock) == 0 && derrno_os_exchange_(lock, 1) == 0) {
-            return true;
-        }
-        if (turn >= 0) {
-            derrno_os_sleep_ms_(1);
-        }
-    }
-    return false;
-}
-
 #ifndef DERRNO_NOW_MS
 #define DERRNO_NOW_MS() derrno_os_now_ms_()
 #endif
@@ -43,8 +29,7 @@ static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
 #endif
 
 #ifndef DERRNO_LOCK
-// Each executable or shared library has one global lock, which is not async-signal-safe. Each
-// budget has a separate lock.
+// Each executable or shared library has one global lock, which is not async-signal-safe.
 #ifdef __cplusplus
 extern "C" {
 #endif
@@ -54,14 +39,22 @@ DERRNO_OS_SINGLETON_ uint32_t derrno_hosted_lock_word_ = 0;
 }
 #endif
 
+// The lock is only held briefly, so this spins 200 times before it starts to sleep.
 static inline uint32_t derrno_hosted_lock_(void) {
-    while (!derrno_hosted_try_lock_(&derrno_hosted_lock_word_, 1000)) {}
+    uint32_t *const lock = &derrno_hosted_lock_word_;
+    int spins = 200;
+    while (derrno_os_load_(lock) != 0 || derrno_os_exchange_(lock, 1) != 0) {
+        if (spins > 0) {
+            spins--;
+        } else {
+            derrno_os_sleep_ms_(1);
+        }
+    }
     return 0;
 }
 
 #define DERRNO_LOCK() derrno_hosted_lock_()
 #define DERRNO_UNLOCK(state) derrno_os_store_(&derrno_hosted_lock_word_, state)
-#define DERRNO_HOSTED_LOCK_
 #endif
 
 #endif

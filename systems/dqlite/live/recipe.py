@@ -67,6 +67,9 @@ def main():
     settle = "INSERT OR IGNORE INTO settled VALUES (1000)"
     until("an ID is settled", lambda: nodes.latest().sql(settle) or True)
     print("a copy that arrives after its ID was settled:", run(False, 1000)[0])
+    for is_transaction in False, True:
+        run(is_transaction, value := next(values))
+        print("a second call with the same ID:", run(is_transaction, value)[0])
 
 
 if __name__ == "__main__":

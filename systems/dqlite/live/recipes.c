@@ -27,6 +27,7 @@ const char *write_order(const int ports[NODES], const char *database, bool is_tr
     static _Thread_local struct client client = {.fd = -1};
     memcpy(client.ports, ports, sizeof client.ports);
     client.database = database;
-    const enum derrno_outcome outcome = (is_transaction ? insert_and_count : insert)(&client, id);
+    const enum derrno_outcome outcome =
+        (is_transaction ? insert_and_count : insert)(&client, id, false);
     return outcome == DERRNO_DONE ? "done" : outcome == DERRNO_FAILED ? "failed" : "in doubt";
 }

@@ -96,3 +96,45 @@ def retry_one_statement():
 show("a conflict in a whole transaction", conflict(orders.insert_and_count, "d", 4), 4)
 show("a conflict in one statement of a transaction", conflict(retry_one_statement), 5)
 print("transactions counted:", link.value("SELECT orders FROM totals"))
+
+for write, item in (orders.insert, 6), (orders.insert_and_count, 7):
+    write(f"twice {item}", item)
+    show("a second call with the same ID", pool.submit(write, f"twice {item}", item), item)
+
+
+def without_key(item, marker):
+    """Runs a transaction that has no request ID, and loses the response to one statement."""
+    commits = []
+
+    def classify(error):
+        code = derrno.from_error(error)
+        return code if commits else code.with_facts(derrno.Facts.BEFORE_COMMIT)
+
+    @derrno.retry(30, transaction=True, new_session=True, classify_with=classify)
+    def transaction():
+        with psycopg.connect(CONNINFO) as db:
+            db.execute(f"INSERT INTO orders VALUES ({item})")
+            commits.append(item)
+
+    relay.lose_once("response", marker)
+    transaction()
+
+
+show("no key, disconnected before COMMIT", pool.submit(without_key, 8, b"INSERT"), 8)
+write = pool.submit(without_key, 9, b"COMMIT")
+until("the commit arrives", lambda: stored(9) != "0")
+show("no key, disconnected during COMMIT", write, 9)
+
+
+def overrun(item):
+    def find():
+        return derrno.Found() if stored(item) == "1" else derrno.NOT_FOUND
+
+    for attempt in derrno.retry(0.1, verify=find):
+        with attempt, psycopg.connect(CONNINFO, autocommit=True) as db:
+            until("the deadline passes", lambda: attempt.remaining == 0)
+            relay.lose_once("response", b"INSERT")
+            db.execute(f"INSERT INTO orders VALUES ({item})")
+
+
+show("an attempt that overruns the deadline", pool.submit(overrun, 10), 10)

@@ -107,10 +107,21 @@ class Blocking(unittest.TestCase):
                     self.assertTrue(code.effect == "not_applied" or operation == "read", case)
                 self.assertEqual(len(self.send.calls) == 2, code.may_retry(**options), case)
 
-    def test_a_resumed_request_verifies_a_rejected_key(self):
-        options = {"operation": "unique", "verify": script(Found("mine"))}
-        self.raised(Failed, EXISTS, **options)
-        self.assertEqual(self.call(EXISTS, facts=Facts.RESENT, **options), "mine")
+    def test_a_rejected_key_is_verified(self):
+        unique = {"operation": "unique"}
+        self.assertEqual(self.call(EXISTS, verify=script(Found("mine")), **unique), "mine")
+        for answer in NOT_FOUND, RULED_OUT, "zookeeper:NONODE":
+            self.raised(Failed, EXISTS, verify=(verify := script(answer)), **unique)
+            self.assertEqual(len(verify.calls), 1)
+        for answer in True, KeyError(), LOST:
+            self.raised(InDoubt, EXISTS, verify=script(answer), **unique)
+
+    def test_a_resumed_request_that_cannot_connect_stays_in_doubt(self):
+        refused = LOST + "+not_sent"
+        self.raised(Failed, refused, operation="unique")
+        with derrno.resumed():
+            self.raised(InDoubt, refused, operation="unique")
+        self.raised(Failed, refused, operation="unique")
 
     def test_a_lost_session_is_retried_only_with_new_session(self):
         options = {"operation": "idempotent", "reconnect": script(None)}
@@ -132,7 +143,7 @@ class Blocking(unittest.TestCase):
         error = self.raised(InDoubt, LOST, EXISTS, operation="unique")
         for each in error, pickle.loads(pickle.dumps(error)):
             self.assertEqual(
-                (str(each), each.reason, each.attempts, each.code, each.doubt),
+                (str(each), each.reason, each.attempts, each.status, each.doubt),
                 (str(error), "not_retryable", 2, Status.parse(EXISTS), Doubt.UNKNOWN),
             )
 
@@ -159,7 +170,7 @@ class Blocking(unittest.TestCase):
 
     def test_facts(self):
         error = self.raised(InDoubt, REPLICATED_CONFLICT, "done", rereads=True)
-        self.assertTrue(str(error).endswith(error.code.reason), error)
+        self.assertTrue(str(error).endswith(error.status.reason), error)
         self.assertEqual(
             self.call(REPLICATED_CONFLICT, 1, rereads=True, facts=Facts.UNREPLICATED), 1
         )
@@ -209,12 +220,10 @@ class Blocking(unittest.TestCase):
 
     def test_requests_share_a_budget(self):
         budget = derrno.Budget()
-        for _ in range(100):
-            self.call("done", budget=budget)
-        self.call(*[BUSY] * 5, "done", budget=budget)
-        self.assertLessEqual(self.ms - self.began, 500)
-        self.call(*[BUSY] * 5, "done")
-        self.assertGreater(self.ms - self.began, 500)
+        for attempts in 5, 1:
+            self.assertIn("budget", self.raised(Failed, BUSY, budget=budget).__notes__[0])
+            self.assertEqual(len(self.send.calls), attempts)
+        self.assertEqual(self.call(*[BUSY] * 10, "done"), "done")
 
     def test_cancellation(self):
         event = threading.Event()
@@ -356,7 +365,7 @@ class Usage(unittest.TestCase):
         loop(with_rollback)()
         self.assertEqual(db.execute("SELECT count(*) FROM t").fetchone(), (1,))
 
-    def test_threads_share_a_budget_with_a_forked_child(self):
+    def test_threads_share_a_loop_with_a_forked_child(self):
         loop = retry(None, classify_with=classify, max_pause=0)
 
         def request(n):

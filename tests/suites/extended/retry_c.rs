@@ -92,11 +92,7 @@ fn misuse_never_gives_a_wrong_outcome() {
     {
         with_library(&out, "misuse.c", compiler, &[standard, "-Wconversion"]);
     }
-    with_vendored(
-        &out,
-        "misuse.c",
-        &[&["-std=c99", "-DBOARD"], &SANITIZE[..]].concat(),
-    );
+    with_vendored(&out, "misuse.c", &[&["-std=c99"], &SANITIZE[..]].concat());
 }
 
 #[test]
@@ -106,14 +102,14 @@ fn random_call_sequences_never_block_spin_or_report_a_wrong_outcome() {
     let copy = with_vendored(
         &out,
         "sequences.c",
-        &[&["-std=c99", "-DBOARD"], &SANITIZE[..]].concat(),
+        &[&["-std=c99"], &SANITIZE[..]].concat(),
     );
     assert_eq!(library, copy);
     print!("{library}");
 }
 
 #[test]
-fn threads_fork_and_signals_are_safe_and_a_success_makes_no_system_call() {
+fn threads_and_signals_are_safe_and_a_success_makes_no_system_call() {
     let out = scratch("retry-hosted");
     with_library(&out, "hosted.c", "gcc", &["-std=c99", "-O2", "-pthread"]);
     // With the vendored source, ThreadSanitizer also instruments the state machine. `-no-pie` lets
@@ -129,7 +125,7 @@ fn threads_fork_and_signals_are_safe_and_a_success_makes_no_system_call() {
 fn the_cpp_loop_verifies_and_survives_exceptions() {
     let out = scratch("retry-cpp");
     for (compiler, flags) in [
-        ("g++", ["-std=c++11", "-DBOARD"]),
+        ("g++", ["-std=c++11", "-O0"]),
         ("clang++", ["-std=c++17", "-O1"]),
     ] {
         let flags = [&flags[..], &["-Wconversion", "-Wold-style-cast"]].concat();
@@ -253,8 +249,6 @@ fn mistakes_do_not_compile() {
         "-DDERRNO_NOW_MS()=0u",
         "-DDERRNO_SLEEP_MS(ms)=(void)(ms)",
         "-DDERRNO_RANDOM()=1u",
-        "-DDERRNO_LOCK()=0u",
-        "-DDERRNO_UNLOCK(state)=(void)0",
     ];
     assert!(compiles(
         "gcc",

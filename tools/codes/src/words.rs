@@ -1,6 +1,6 @@
 //! Descriptions of the fields of a code, as printed by `derrno explain --full` and the site.
 
-use derrno::retry::{BudgetState, FOREVER, Failure, Options, Outcome, Request, StopReason};
+use derrno::retry::{FOREVER, Failure, Options, Outcome, Request, StopReason};
 use derrno::{Advice, Domain, Doubt, Effect, Facts, Lost, Operation, Row, Status, Verdict};
 
 use crate::builtin::domain;
@@ -94,16 +94,10 @@ fn first_step(verdict: Verdict, operation: Operation) -> String {
         let continues = verdict.advice() == Advice::CONTINUE;
         return if continues { "call again" } else { "retry" }.to_owned();
     }
-    let (mut request, mut budget) = (
-        Request::new(&Options::new(FOREVER, operation), 0),
-        BudgetState::new(),
-    );
-    let failure = Failure {
-        verdict,
-        ..Failure::new(&Status::from_parts(Domain::NONE, 0, 0))
-    };
-    request.poll(&mut budget, 0);
-    request.report_failure(&mut budget, &failure, 0, 0);
+    let mut request = Request::new(&Options::new(FOREVER, operation), 0);
+    let failure = Failure::with_verdict(Status::from_parts(Domain::NONE, 0, 0), verdict);
+    request.poll(0);
+    request.report_failure(&failure, None, 0, 0);
     match (request.outcome(), request.stop_reason()) {
         (outcome, None) => outcome.to_string(),
         (outcome, Some(StopReason::SessionLost)) => {

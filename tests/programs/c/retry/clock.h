@@ -1,13 +1,11 @@
-// A port with a virtual clock, which is about to wrap. With -DBOARD, the port also supplies the
-// lock, as firmware does, and checks that the lock is not held during a sleep or a callback.
+// A port with a virtual clock, which is about to wrap.
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "../check.h"
 
 // These names are deliberately generic: the local variables in retry.h must not shadow them.
-static uint32_t now = UINT32_MAX - 2000, sleeps, locks, draws;
-static bool locked;
+static uint32_t now = UINT32_MAX - 2000, sleeps, draws;
 
 static uint32_t draw(void) {
     static uint32_t state = 7;
@@ -16,7 +14,7 @@ static uint32_t draw(void) {
 }
 
 static void virtual_sleep(uint32_t ms) {
-    CHECK(ms > 0 && !locked);
+    CHECK(ms > 0);
     sleeps++;
     now += ms;
 }
@@ -24,22 +22,6 @@ static void virtual_sleep(uint32_t ms) {
 #define DERRNO_NOW_MS() now
 #define DERRNO_SLEEP_MS(ms) virtual_sleep(ms)
 #define DERRNO_RANDOM() (draws++, draw())
-
-#ifdef BOARD
-static uint32_t lock(void) {
-    CHECK(!locked);
-    locked = true;
-    return ++locks;
-}
-
-static void unlock(uint32_t state) {
-    CHECK(locked && state == locks);
-    locked = false;
-}
-
-#define DERRNO_LOCK() lock()
-#define DERRNO_UNLOCK(state) unlock(state)
-#endif
 
 #include <derrno/errno.h>
 #include <derrno/retry.h>
@@ -52,11 +34,6 @@ static void unlock(uint32_t state) {
 #define EXISTS derrno_with_facts(derrno_from_errno(EEXIST), DERRNO_FACT_SENT_ONCE)
 
 static int finish(void) {
-#ifdef BOARD
-    CHECK(locks > 0 && !locked);
-#else
-    CHECK(locks == 0);
-#endif
     printf("%d failures\n", failures);
     return failures != 0;
 }

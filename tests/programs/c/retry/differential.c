@@ -6,41 +6,48 @@
 
 // Keep pointers to the Rust functions, and compile the C functions under different names.
 #define KEEP(name) static __typeof__(name) *const rust_##name = name, c_##name
-KEEP(derrno_request_init_);
-KEEP(derrno_request_poll_);
-KEEP(derrno_request_report_success_);
-KEEP(derrno_request_report_failure_);
-KEEP(derrno_request_report_verification_);
-KEEP(derrno_request_cancel_);
-KEEP(derrno_request_outcome_);
-KEEP(derrno_request_doubt_);
-KEEP(derrno_request_stop_reason_);
-KEEP(derrno_request_lost_leader_);
-KEEP(derrno_request_remaining_ms_);
+KEEP(derrno_request_init);
+KEEP(derrno_request_poll);
+KEEP(derrno_request_report_success);
+KEEP(derrno_request_report_failure);
+KEEP(derrno_request_report_verification);
+KEEP(derrno_request_report_misuse);
+KEEP(derrno_request_attempts);
+KEEP(derrno_request_lost);
+KEEP(derrno_request_cancel);
+KEEP(derrno_request_outcome);
+KEEP(derrno_request_doubt);
+KEEP(derrno_request_stop_reason);
+KEEP(derrno_request_lost_leader);
+KEEP(derrno_request_remaining_ms);
 KEEP(derrno_retry_after_http);
 KEEP(derrno_retry_after_grpc);
 KEEP(derrno_retry_after_fluss);
-#define derrno_request_init_ c_derrno_request_init_
-#define derrno_request_poll_ c_derrno_request_poll_
-#define derrno_request_report_success_ c_derrno_request_report_success_
-#define derrno_request_report_failure_ c_derrno_request_report_failure_
-#define derrno_request_report_verification_ c_derrno_request_report_verification_
-#define derrno_request_cancel_ c_derrno_request_cancel_
-#define derrno_request_outcome_ c_derrno_request_outcome_
-#define derrno_request_doubt_ c_derrno_request_doubt_
-#define derrno_request_stop_reason_ c_derrno_request_stop_reason_
-#define derrno_request_lost_leader_ c_derrno_request_lost_leader_
-#define derrno_request_remaining_ms_ c_derrno_request_remaining_ms_
+#define derrno_request_init c_derrno_request_init
+#define derrno_request_poll c_derrno_request_poll
+#define derrno_request_report_success c_derrno_request_report_success
+#define derrno_request_report_failure c_derrno_request_report_failure
+#define derrno_request_report_verification c_derrno_request_report_verification
+#define derrno_request_report_misuse c_derrno_request_report_misuse
+#define derrno_request_attempts c_derrno_request_attempts
+#define derrno_request_lost c_derrno_request_lost
+#define derrno_request_cancel c_derrno_request_cancel
+#define derrno_request_outcome c_derrno_request_outcome
+#define derrno_request_doubt c_derrno_request_doubt
+#define derrno_request_stop_reason c_derrno_request_stop_reason
+#define derrno_request_lost_leader c_derrno_request_lost_leader
+#define derrno_request_remaining_ms c_derrno_request_remaining_ms
 #define derrno_retry_after_http c_derrno_retry_after_http
 #define derrno_retry_after_grpc c_derrno_retry_after_grpc
 #define derrno_retry_after_fluss c_derrno_retry_after_fluss
+#include "../../../../ffi/vendor/facts.c"
 #include "../../../../ffi/vendor/retry.c"
 
 enum { REQUESTS = 8 };
 
 static struct world {
-    struct derrno_request_ requests[REQUESTS];
-    struct derrno_budget_state_ budget;
+    struct derrno_request requests[REQUESTS];
+    struct derrno_budget budget;
 } rust, c;
 
 static const uint8_t *input;
@@ -61,8 +68,7 @@ static uint32_t word(void) {
 
 // Returns a number of any magnitude, or a number close to a threshold of the state machine.
 static uint32_t number(void) {
-    static const uint32_t limits[] = {0,     100,   800,   1024,  4000,      6400,
-                                      10000, 30000, 60000, 65536, 0x7fff0000};
+    static const uint32_t limits[] = {0, 20, 50, 100, 400, 4000, 30000, 60000, 65536, 0x7fff0000};
     const uint32_t choice = word(),
                    limit = limits[(choice >> 8) % (sizeof limits / sizeof *limits)];
     return choice & 1 ? word() >> (choice >> 1 & 31) : limit + (choice >> 24) % 3 - 1;
@@ -102,16 +108,16 @@ static void corrupt(void *in_rust, void *in_c, size_t size) {
 // `request` and `budget` stand for each implementation's own state.
 #define CALL(world, function, ...) \
     __extension__({ \
-        struct derrno_request_ *request = &world.requests[i]; \
-        struct derrno_budget_state_ *budget = &world.budget; \
+        struct derrno_request *request = &world.requests[i]; \
+        struct derrno_budget *budget = i % 2 ? &world.budget : NULL; \
         (void)budget, function(__VA_ARGS__); \
     })
 #define BOTH(name, ...) \
-    (CALL(rust, rust_derrno_request_##name##_, __VA_ARGS__), \
-     CALL(c, c_derrno_request_##name##_, __VA_ARGS__))
+    (CALL(rust, rust_derrno_request_##name, __VA_ARGS__), \
+     CALL(c, c_derrno_request_##name, __VA_ARGS__))
 #define SAME(name, ...) \
-    (CALL(rust, rust_derrno_request_##name##_, __VA_ARGS__) == \
-     CALL(c, c_derrno_request_##name##_, __VA_ARGS__))
+    (CALL(rust, rust_derrno_request_##name, __VA_ARGS__) == \
+     CALL(c, c_derrno_request_##name, __VA_ARGS__))
 
 static bool parsers_agree(void) {
     char text[12];
@@ -122,9 +128,11 @@ static bool parsers_agree(void) {
                              : " \t\n\v\f\r-/:\x80"[(choice >> 8) % 11];
     }
     const uint32_t bits = word();
+    float pressure;
+    memcpy(&pressure, &bits, sizeof pressure);
     return rust_derrno_retry_after_http(text, length) == c_derrno_retry_after_http(text, length) &&
            rust_derrno_retry_after_grpc(text, length) == c_derrno_retry_after_grpc(text, length) &&
-           rust_derrno_retry_after_fluss(bits) == c_derrno_retry_after_fluss(bits);
+           rust_derrno_retry_after_fluss(pressure) == c_derrno_retry_after_fluss(pressure);
 }
 
 // Makes one call, usually the one that the request is waiting for. Returns whether the two
@@ -134,15 +142,15 @@ static bool step(void) {
     const uint32_t leap = choice >> 24;
     now += leap < 4 ? number() : leap == 4 ? 0 - (word() & 0x3ff) : leap < 100 ? word() & 0xff : 0;
 
+    const retry_request *const state = retry_view(&c.requests[i]);
     enum { INIT, POLL, FAILURE, VERIFIED, SUCCESS, CANCEL, CORRUPT, PARSE } call = POLL;
     if ((choice >> 8 & 15) == 0) {
         call = choice >> 12 & 7;
-    } else if (retry_is_finished(&c.requests[i])) {
+    } else if (retry_is_finished(state)) {
         call = INIT;
-    } else if (retry_has(&c.requests[i], RETRY_IN_FLIGHT)) {
-        call = c.requests[i].phase == RETRY_VERIFY ? VERIFIED
-               : choice >> 20 & 7                  ? FAILURE
-                                                   : SUCCESS;
+    } else if (retry_has(state, RETRY_IN_FLIGHT)) {
+        const bool fails = choice >> 20 & 1; // often enough to exhaust the budget
+        call = state->phase == RETRY_VERIFY ? VERIFIED : fails ? FAILURE : SUCCESS;
     }
 
     bool same = true;
@@ -150,7 +158,7 @@ static bool step(void) {
     const derrno_verdict verdict = call == FAILURE || call == VERIFIED ? any_verdict() : 0;
     switch (call) {
     case INIT: {
-        struct derrno_request_options_ options = {.timeout_ms = number()};
+        struct derrno_request_options options = {.timeout_ms = number()};
         options.min_pause_ms = rarely(number());
         options.max_pause_ms = rarely(number());
         options.dedup_window_ms = rarely(number());
@@ -161,11 +169,11 @@ static bool step(void) {
         BOTH(init, request, &options, now);
         break;
     }
-    case POLL: same = SAME(poll, request, budget, now); break;
+    case POLL: same = SAME(poll, request, now); break;
     case FAILURE: {
-        struct derrno_request_failure_ failure = {verdict, rarely(number()), 0, flag};
-        failure.facts = (uint8_t)rarely(word());
-        BOTH(report_failure, request, budget, &failure, now, random);
+        const uint32_t delay = rarely(number());
+        const uint16_t facts = (uint16_t)(rarely(word()) & 0x1ff);
+        BOTH(report_failure, request, verdict, facts, delay, flag, budget, now, random);
         break;
     }
     case VERIFIED: {
@@ -175,17 +183,17 @@ static bool step(void) {
         BOTH(report_verification, request, result, verdict, now, random);
         break;
     }
-    case SUCCESS: BOTH(report_success, request, budget, now); break;
-    case CANCEL: BOTH(cancel, request); break;
+    case SUCCESS: BOTH(report_success, request, budget); break;
+    case CANCEL: flag ? BOTH(report_misuse, request) : BOTH(cancel, request); break;
     case CORRUPT:
-        flag ? corrupt(&rust.budget, &c.budget, sizeof c.budget)
-             : corrupt(&rust.requests[i], &c.requests[i], sizeof *c.requests);
+        flag ? corrupt(&rust.budget, &c.budget, sizeof(uint32_t))
+             : corrupt(&rust.requests[i], &c.requests[i], sizeof *state);
         break;
     case PARSE: same = parsers_agree(); break;
     }
     same = same && memcmp(&rust, &c, sizeof c) == 0 && SAME(remaining_ms, request, now) &&
            SAME(outcome, request) && SAME(doubt, request) && SAME(stop_reason, request) &&
-           SAME(lost_leader, request);
+           SAME(attempts, request) && SAME(lost, request) && SAME(lost_leader, request);
     if (!same) {
         fprintf(
             stderr,

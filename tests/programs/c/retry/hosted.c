@@ -1,4 +1,4 @@
-// Tests the POSIX port on the real clock, with threads, fork(), signals and system calls. This
+// Tests the POSIX port on the real clock, with threads, signals and system calls. This
 // program is built both with and without ThreadSanitizer.
 #define _GNU_SOURCE
 #include <derrno/errno.h>
@@ -21,14 +21,16 @@ enum { THREADS = 16, REQUESTS = 500 };
 static struct derrno_budget budget;
 
 // Runs a request whose first attempt is refused if `refused` is set, and returns whether the
-// request succeeded.
+// request ended as expected.
 static bool succeeds(struct derrno_budget *shared, bool refused) {
     struct derrno_retry retry;
     DERRNO_RETRY(&retry, .timeout_ms = 600000, .budget = shared) {
         derrno_retry_report(&retry, refused ? derrno_from_connect(ECONNREFUSED) : derrno_ok());
         refused = false;
     }
-    return derrno_retry_outcome(&retry) == DERRNO_DONE;
+    // Several threads can fail at the same moment, and exhaust the budget.
+    return derrno_retry_outcome(&retry) == DERRNO_DONE ||
+           derrno_retry_stop_reason(&retry) == DERRNO_STOP_BUDGET;
 }
 
 static void *worker(void *done) {
@@ -49,20 +51,16 @@ static void threads_share_a_budget(void) {
     }
 }
 
-// Without mutual exclusion, some of these updates would be lost. On an overloaded machine, a few
-// can still be lost when the lock times out and another thread takes it over.
+// Without mutual exclusion, some of these updates would be lost.
 static void *count(void *total) {
-    struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.budget = &budget});
     for (int i = 0; i < 2000; i++) {
-        uint32_t state = DERRNO_LOCK();
-        ++*(int *)total;
-        DERRNO_UNLOCK(state);
-        derrno_retry_lock_(&retry, &state)->round++;
+        const uint32_t state = DERRNO_LOCK();
+        const int before = *(int *)total;
         if (i % 100 == 0) {
             sched_yield(); // let the other thread run, even on one core
         }
-        derrno_retry_unlock_(&retry, state);
+        *(int *)total = before + 1;
+        DERRNO_UNLOCK(state);
     }
     return NULL;
 }
@@ -70,11 +68,10 @@ static void *count(void *total) {
 static void locks_exclude_each_other(void) {
     pthread_t threads[2];
     int total = 0;
-    budget.shared_.state.round = 0;
     CHECK(pthread_create(&threads[0], NULL, count, &total) == 0 &&
           pthread_create(&threads[1], NULL, count, &total) == 0);
     CHECK(pthread_join(threads[0], NULL) == 0 && pthread_join(threads[1], NULL) == 0);
-    CHECK(total == 4000 && budget.shared_.state.round > 3990);
+    CHECK(total == 4000);
 }
 
 static bool child_succeeds(bool (*test)(void)) {
@@ -87,13 +84,6 @@ static bool child_succeeds(bool (*test)(void)) {
     return waitpid(child, &status, 0) == child && status == 0;
 }
 
-// Simulates the state after a fork() that happened while another thread was holding the budget's
-// lock.
-static bool uses_a_budget_that_nobody_will_unlock(void) {
-    budget.lock_ = 1;
-    return succeeds(&budget, true) && budget.lock_ == 0;
-}
-
 static bool makes_no_system_call(void) {
     struct sock_filter rules[] = {
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
@@ -103,7 +93,7 @@ static bool makes_no_system_call(void) {
         BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
     };
     struct sock_fprog filter = {sizeof rules / sizeof *rules, rules};
-    struct derrno_budget fresh = {0};
+    struct derrno_budget fresh = {{0}};
     return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
            prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0 && succeeds(NULL, false) &&
            succeeds(&fresh, false);
@@ -126,7 +116,7 @@ static bool waits(uint32_t retry_after_ms, int signals_until_cancel) {
     DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER, .cancel_on = &stop) {
         if (derrno_retry_attempts(&retry) > 1) break;
         derrno_retry_report_attempt(
-            &retry, (struct derrno_attempt){.code = derrno_from_connect(ECONNREFUSED),
+            &retry, (struct derrno_attempt){.status = derrno_from_connect(ECONNREFUSED),
                                             .retry_after_ms = retry_after_ms});
         setitimer(ITIMER_REAL, &on, NULL);
     }
@@ -143,7 +133,6 @@ int main(void) {
 #else
     (void)makes_no_system_call;
 #endif
-    CHECK(child_succeeds(uses_a_budget_that_nobody_will_unlock));
     threads_share_a_budget();
     locks_exclude_each_other();
     sigaction(SIGALRM, &(struct sigaction){.sa_handler = on_signal}, NULL);

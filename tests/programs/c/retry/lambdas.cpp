@@ -31,7 +31,7 @@ static void an_exception_propagates() {
             []() -> derrno_verification { throw std::runtime_error("verify"); });
         CHECK(false);
     } catch (const std::runtime_error &) {}
-    CHECK(!locked && derrno::retry(options, [] { return OK; }).outcome() == DERRNO_DONE);
+    CHECK(derrno::retry(options, [] { return OK; }).outcome() == DERRNO_DONE);
 }
 
 static derrno_stop_reason reason(const derrno::retry_options &options,

@@ -16,7 +16,7 @@ static int verifications;
 
 // A `verify` callback that returns the value that `arg` points to.
 static enum derrno_verification fixed_result(const struct derrno_retry *given, void *arg) {
-    CHECK(!locked && given == &retry);
+    CHECK(given == &retry);
     verifications++;
     return (enum derrno_verification)(*(const int *)arg);
 }
@@ -111,11 +111,11 @@ static void invalid_options(void) {
 static void only_a_successful_code_is_a_success(void) {
     const struct derrno_attempt attempts[] = {
         {.unsent = false},
-        {.code = derrno_from_errno(0)},
-        {.code = LOST, .verdict = DERRNO_VERDICT_OK},
-        {.code = LOST, .verdict = 2048},
-        {.code = OK, .verdict = DERRNO_VERDICT_TIMEOUT},
-        {.code = OK, .unsent = true},
+        {.status = derrno_from_errno(0)},
+        {.status = LOST, .verdict = DERRNO_VERDICT_OK},
+        {.status = LOST, .verdict = 2048},
+        {.status = OK, .verdict = DERRNO_VERDICT_TIMEOUT},
+        {.status = OK, .unsent = true},
     };
     for (size_t i = 0; i < sizeof attempts / sizeof *attempts; i++) {
         DERRNO_RETRY(&retry, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempts[i]);
@@ -165,7 +165,7 @@ static void reuse(void) {
 
 static void retry_after(void) {
     const uint32_t start = now;
-    struct derrno_attempt attempt = {.code = INVALID, .verdict = DERRNO_VERDICT_BUSY};
+    struct derrno_attempt attempt = {.status = INVALID, .verdict = DERRNO_VERDICT_BUSY};
     attempt.retry_after_ms = derrno_retry_after_http(" 5 ", 3);
     DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER) {
         derrno_retry_report_attempt(&retry, attempt);
@@ -233,8 +233,30 @@ static void format(void) {
     }
 }
 
+static void budget(void) {
+    struct derrno_budget shared = {{0}};
+    RUN(REFUSED, REFUSED, .timeout_ms = 30000, .budget = &shared);
+    ENDED(FAILED, BUDGET, 5);
+    for (int i = 0; i < 11; i++) RUN(OK, OK, .budget = &shared);
+    RUN(REFUSED, REFUSED, .timeout_ms = 30000, .budget = &shared);
+    ENDED(FAILED, BUDGET, 2);
+}
+
+static void a_rejected_key_is_verified(void) {
+    int result = DERRNO_FOUND;
+#define REJECTED(value) \
+    result = value; \
+    RUN(EXISTS, OK, .timeout_ms = 30000, .operation = DERRNO_OP_UNIQUE, .verify = fixed_result, \
+        .arg = &result)
+    REJECTED(DERRNO_FOUND);
+    ENDED(DONE, NONE, 1);
+    REJECTED(DERRNO_NOT_FOUND);
+    ENDED(FAILED, NOT_RETRYABLE, 1);
+    REJECTED(true);
+    ENDED(IN_DOUBT, NOT_RETRYABLE, 1);
+}
+
 int main(void) {
-    static struct derrno_budget budget;
     outcomes();
     verify();
     invalid_options();
@@ -244,6 +266,7 @@ int main(void) {
     retry_after();
     event_loop();
     format();
-    RUN(REFUSED, OK, .timeout_ms = 30000, .budget = &budget); // finish() checks the board's lock
+    budget();
+    a_rejected_key_is_verified();
     return finish();
 }

@@ -45,7 +45,7 @@ static struct derrno_status send_request(struct truth *truth) {
 
 static enum derrno_verification read_back(const struct derrno_retry *retry, void *arg) {
     const struct truth *truth = arg;
-    CHECK(!locked && derrno_retry_outcome(retry) == DERRNO_IN_DOUBT);
+    CHECK(derrno_retry_outcome(retry) == DERRNO_IN_DOUBT);
     maybe_nest(truth);
     if (!is_healthy() && one_in(2)) {
         return one_in(4) ? DERRNO_PENDING : DERRNO_UNREACHABLE;

@@ -3,38 +3,47 @@
 use std::process::Command;
 
 use derrno::Verdict;
-use derrno::retry::{BudgetState, Failure, Options, Outcome, Request, Step, Verification};
+use derrno::retry::{Budget, Failure, Options, Outcome, Request, Step, Verification};
+use derrno_tests::retry::State;
 use derrno_tests::workspace::{root, run, scratch};
 use libloading::Library;
 
-/// The transitions of a request, each with a fresh budget and no jitter. The defaults are those of
+/// A failure, and when and with which budget it is reported.
+#[derive(Clone, Copy)]
+pub(super) struct Report<'a> {
+    pub(super) failure: Failure,
+    pub(super) now: u32,
+    pub(super) budget: Option<&'a Budget>,
+}
+
+/// The transitions of a request, with no jitter. The defaults are those of
 /// the Rust implementation.
 pub(super) trait Engine {
-    fn start(&self, options: &Options) -> Request {
-        Request::new(options, 0)
+    fn start(&self, options: &Options) -> State {
+        Request::new(options, 0).into()
     }
 
-    fn poll(&self, mut request: Request, now: u32) -> (Request, Step) {
-        let step = request.poll(&mut BudgetState::new(), now);
+    fn poll(&self, mut request: State, now: u32) -> (State, Step) {
+        let step = request.poll(now);
         (request, step)
     }
 
-    fn succeed(&self, mut request: Request) -> Request {
-        request.report_success(&mut BudgetState::new(), 0);
+    fn succeed(&self, mut request: State) -> State {
+        request.report_success(None);
         request
     }
 
-    fn fail(&self, mut request: Request, failure: &Failure, now: u32) -> Request {
-        request.report_failure(&mut BudgetState::new(), failure, now, 0);
+    fn fail(&self, mut request: State, report: &Report) -> State {
+        request.report_failure(&report.failure, report.budget, report.now, 0);
         request
     }
 
-    fn verified(&self, mut request: Request, answer: Result<Verification, Verdict>) -> Request {
+    fn verified(&self, mut request: State, answer: Result<Verification, Verdict>) -> State {
         request.report_verification(answer, 0, 0);
         request
     }
 
-    fn cancel(&self, mut request: Request) -> Request {
+    fn cancel(&self, mut request: State) -> State {
         request.cancel();
         request
     }
@@ -44,22 +53,15 @@ pub(super) struct Rust;
 
 impl Engine for Rust {}
 
-// These types and constants mirror include/derrno/retry_state.h, and `Request` has the same layout
+// These types and constants mirror include/derrno/retry_state.h, and a request has the same layout
 // in both languages.
 #[repr(C)]
 struct COptions {
     times_ms: [u32; 4],
+    facts: u16,
     operation: u8,
-    facts: u8,
     can_verify: bool,
-}
-
-#[repr(C)]
-struct CFailure {
-    verdict: u32,
-    retry_after_ms: u32,
-    facts: u8,
-    unsent: bool,
+    reserved: [u32; 3],
 }
 
 const POLL_FINISHED: u32 = 0;
@@ -72,13 +74,13 @@ const UNREACHABLE: u32 = 0x7004;
 
 /// The vendored C implementation.
 pub(super) struct C {
-    init: extern "C" fn(&mut Request, &COptions, u32),
-    poll: extern "C" fn(&mut Request, &mut BudgetState, u32) -> u32,
-    report_success: extern "C" fn(&mut Request, &mut BudgetState, u32),
-    report_failure: extern "C" fn(&mut Request, &mut BudgetState, &CFailure, u32, u32),
-    report_verification: extern "C" fn(&mut Request, u32, u32, u32, u32),
-    cancel: extern "C" fn(&mut Request),
-    outcome: extern "C" fn(&Request) -> u8,
+    init: extern "C" fn(&mut State, &COptions, u32),
+    poll: extern "C" fn(&mut State, u32) -> u32,
+    report_success: extern "C" fn(&mut State, Option<&Budget>),
+    report_failure: extern "C" fn(&mut State, u32, u16, u32, bool, Option<&Budget>, u32, u32),
+    report_verification: extern "C" fn(&mut State, u32, u32, u32, u32),
+    cancel: extern "C" fn(&mut State),
+    outcome: extern "C" fn(&State) -> u8,
     _library: Library,
 }
 
@@ -94,19 +96,21 @@ impl C {
                 "-shared",
                 "-fPIC",
                 "-Iinclude",
+                "-includederrno.h",
+                "-includeffi/vendor/facts.c",
                 "ffi/vendor/retry.c",
                 "-o",
             ])
             .arg(&path));
         // SAFETY: the library has no initializers, each type matches the function's declaration,
-        // every bit pattern is a valid `Request` or `BudgetState`, and the struct keeps the library
+        // every bit pattern is a valid `State` or `Budget`, and the struct keeps the library
         // loaded for as long as the pointers exist.
         unsafe {
             let library = Library::new(&path).expect("the library loads");
             macro_rules! load {
                 ($($name:ident)*) => { C {
                     $($name: *library
-                        .get(concat!("derrno_request_", stringify!($name), "_").as_bytes())
+                        .get(concat!("derrno_request_", stringify!($name)).as_bytes())
                         .expect(stringify!($name)),)*
                     _library: library,
                 } };
@@ -117,8 +121,8 @@ impl C {
 }
 
 impl Engine for C {
-    fn start(&self, options: &Options) -> Request {
-        let mut request = Request::new(&Options::new(0, derrno::Operation::WRITE), 0);
+    fn start(&self, options: &Options) -> State {
+        let mut request = State::default();
         let options = COptions {
             times_ms: [
                 options.timeout_ms,
@@ -127,15 +131,16 @@ impl Engine for C {
                 options.dedup_window_ms,
             ],
             operation: options.operation.bits(),
-            facts: options.facts.bits() as u8,
+            facts: options.facts.bits(),
             can_verify: options.can_verify,
+            reserved: [0; 3],
         };
         (self.init)(&mut request, &options, 0);
         request
     }
 
-    fn poll(&self, mut request: Request, now: u32) -> (Request, Step) {
-        let step = match (self.poll)(&mut request, &mut BudgetState::new(), now) {
+    fn poll(&self, mut request: State, now: u32) -> (State, Step) {
+        let step = match (self.poll)(&mut request, now) {
             POLL_SEND => Step::Send,
             POLL_VERIFY => Step::Verify,
             POLL_FINISHED => {
@@ -147,23 +152,27 @@ impl Engine for C {
         (request, step)
     }
 
-    fn succeed(&self, mut request: Request) -> Request {
-        (self.report_success)(&mut request, &mut BudgetState::new(), 0);
+    fn succeed(&self, mut request: State) -> State {
+        (self.report_success)(&mut request, None);
         request
     }
 
-    fn fail(&self, mut request: Request, failure: &Failure, now: u32) -> Request {
-        let failure = CFailure {
-            verdict: failure.verdict.bits(),
-            retry_after_ms: failure.retry_after_ms,
-            facts: failure.status.facts().bits() as u8,
-            unsent: failure.unsent,
-        };
-        (self.report_failure)(&mut request, &mut BudgetState::new(), &failure, now, 0);
+    fn fail(&self, mut request: State, report: &Report) -> State {
+        let failure = report.failure;
+        (self.report_failure)(
+            &mut request,
+            failure.verdict.bits(),
+            failure.status.facts().bits(),
+            failure.retry_after_ms,
+            failure.unsent,
+            report.budget,
+            report.now,
+            0,
+        );
         request
     }
 
-    fn verified(&self, mut request: Request, answer: Result<Verification, Verdict>) -> Request {
+    fn verified(&self, mut request: State, answer: Result<Verification, Verdict>) -> State {
         let (result, error) = match answer {
             Ok(Verification::Found(())) => (FOUND, 0),
             Ok(Verification::NotFound) => (NOT_FOUND, 0),
@@ -174,7 +183,7 @@ impl Engine for C {
         request
     }
 
-    fn cancel(&self, mut request: Request) -> Request {
+    fn cancel(&self, mut request: State) -> State {
         (self.cancel)(&mut request);
         request
     }

@@ -1,9 +1,7 @@
 //! Checks that invalid input and API misuse have the documented results.
 
 use derrno::retry::retry_after::{NEVER, fauna, fluss, grpc, http};
-use derrno::retry::{
-    BudgetState, FOREVER, Options, Outcome, Request, Step, StopReason, Verification,
-};
+use derrno::retry::{Budget, FOREVER, Options, Outcome, Request, Step, StopReason, Verification};
 use derrno::{Advice, Effect, Facts, Kind, Operation, Verdict};
 use derrno_tests::random::Random;
 
@@ -85,6 +83,20 @@ fn an_unknown_advice_or_effect_is_treated_cautiously() {
 }
 
 #[test]
+fn only_a_write_that_can_be_resumed_starts_in_doubt() {
+    for (operation, expected) in [
+        (Operation::UNIQUE, Outcome::InDoubt),
+        (Operation::IDEMPOTENT, Outcome::InDoubt),
+        (Operation::READ, Outcome::Failed),
+        (Operation::WRITE, Outcome::Failed),
+    ] {
+        let mut options = Options::new(MINUTE_MS, operation);
+        options.facts = Facts::RESENT;
+        assert_eq!(Request::new(&options, 0).outcome(), expected);
+    }
+}
+
+#[test]
 fn a_long_timeout_is_clamped() {
     let request = |timeout, now| Request::new(&Options::new(timeout, Operation::WRITE), now);
     assert_eq!(
@@ -112,10 +124,7 @@ fn polling_during_an_attempt_does_not_start_another() {
     let mut caller = Caller::new(5_000, Operation::IDEMPOTENT);
     assert_eq!(caller.wait(), Step::Send);
     for now in (0..10_000).step_by(100) {
-        assert!(matches!(
-            caller.request.poll(&mut caller.budget, now),
-            Step::Wait(1..)
-        ));
+        assert!(matches!(caller.request.poll(now), Step::Wait(1..)));
     }
     assert_eq!(caller.report(failure(Verdict::OK)), DONE);
 }
@@ -162,7 +171,7 @@ fn verify_is_asked_briefly_if_it_finds_nothing_and_until_the_deadline_during_an_
 
 #[test]
 fn calls_in_any_order_neither_panic_nor_revive_a_finished_request() {
-    let (mut random, mut budget, mut now) = (Random(1), BudgetState::new(), 0_u32);
+    let (mut random, budget, mut now) = (Random(1), Budget::new(), 0_u32);
     let mut number = || random.next() >> random.below(32);
     for _ in 0..20_000 {
         let mut options = Options::new(number(), Operation::from_bits(number() as u8 & 0x53));
@@ -173,7 +182,7 @@ fn calls_in_any_order_neither_panic_nor_revive_a_finished_request() {
             now = now.wrapping_add(number() >> 8).wrapping_sub(10);
             let was_finished =
                 request.stop_reason().is_some() || request.outcome() == Outcome::Done;
-            let step = request.poll(&mut budget, now);
+            let step = request.poll(now);
             assert!(step != Step::Wait(0) && (!was_finished || matches!(step, Step::Finished(_))));
             let verdict = match number() % 4 {
                 0 => Verdict::from_bits(number()),
@@ -181,11 +190,11 @@ fn calls_in_any_order_neither_panic_nor_revive_a_finished_request() {
             };
             match (step, number() % 16) {
                 (_, 13) => request.cancel(),
-                (_, 14) => request.report_success(&mut budget, now),
+                (_, 14) => request.report_success(Some(&budget)),
                 (Step::Verify, _) => request.report_verification(Err(verdict), now, number()),
                 (Step::Send, _) | (_, 15) => {
                     let failure = failure(verdict).retry_after(number());
-                    request.report_failure(&mut budget, &failure, now, number());
+                    request.report_failure(&failure, Some(&budget), now, number());
                 }
                 _ => {}
             }
@@ -242,10 +251,10 @@ fn retry_after_is_parsed_from_any_bytes() {
         (9.0, 3_000),
         (-1.0, 0),
     ] {
-        assert_eq!(fluss(f32::to_bits(pressure)), ms, "{pressure}");
+        assert_eq!(fluss(pressure), ms, "{pressure}");
     }
     for bits in [f32::NAN.to_bits(), f32::NEG_INFINITY.to_bits(), 1, u32::MAX] {
-        assert_eq!(fluss(bits), 0, "{bits:#x}");
+        assert_eq!(fluss(f32::from_bits(bits)), 0, "{bits:#x}");
     }
-    assert_eq!(fluss(f32::INFINITY.to_bits()), 3_000);
+    assert_eq!(fluss(f32::INFINITY), 3_000);
 }

@@ -1,25 +1,27 @@
 //! Tests the retry engine.
 
-mod budget;
 mod continuation;
+mod defects;
 mod engine;
 mod golden;
 mod input;
 mod model;
 mod run;
+mod timing;
 
 use std::collections::HashSet;
 
-use derrno::retry::{BudgetState, Failure, Options, Outcome, Request, Step, StopReason};
-use derrno::{Domain, Facts, Kind, Operation, Origin, Severity, Status, Verdict};
+use derrno::retry::{Failure, Options, Outcome, Request, Step, StopReason};
+use derrno::{Domain, Doubt, Facts, Kind, Operation, Origin, Severity, Status, Verdict};
+use derrno_tests::retry::State;
 
 const DONE: Step = Step::Finished(Outcome::Done);
 const FAILED: Step = Step::Finished(Outcome::Failed);
 const IN_DOUBT: Step = Step::Finished(Outcome::InDoubt);
 
 /// Returns each distinct verdict that a failure can have: those of the rows, with and without
-/// doubt, and those of unlisted codes. Severity and origin are cleared, because a test in
-/// `golden.rs` shows that they affect no decision.
+/// doubt, and those of unlisted codes. Severity and origin are cleared, and all known reasons for
+/// doubt become one, because a test in `golden.rs` shows that they affect no decision.
 fn verdicts() -> Vec<Verdict> {
     let listed = rows().flat_map(|verdict| {
         [Facts::NONE, Facts::NOT_SENT, Facts::RESENT].map(|facts| verdict.given(facts))
@@ -28,6 +30,10 @@ fn verdicts() -> Vec<Verdict> {
     let distinct: HashSet<Verdict> = (listed.chain(unlisted))
         .filter(|verdict| !verdict.is_ok())
         .map(|verdict| (verdict.with_severity(Severity::INFO)).with_origin(Origin::UNKNOWN))
+        .map(|verdict| match verdict.doubt() {
+            Doubt::NONE | Doubt::UNKNOWN => verdict,
+            _ => verdict.with_doubt(Doubt::COMMIT),
+        })
         .collect();
     distinct.into_iter().collect()
 }
@@ -38,17 +44,13 @@ fn rows() -> impl Iterator<Item = Verdict> {
 }
 
 fn failure(verdict: Verdict) -> Failure {
-    Failure {
-        verdict,
-        ..Failure::new(&Status::new(Domain::NONE, 0))
-    }
+    Failure::with_verdict(Status::new(Domain::NONE, 0), verdict)
 }
 
-/// A request and its budget on a virtual clock.
+/// A request on a virtual clock.
 #[derive(Clone)]
 struct Caller {
-    budget: BudgetState,
-    request: Request,
+    request: State,
     now: u32,
 }
 
@@ -61,8 +63,7 @@ impl Caller {
 
     fn with(options: Options) -> Caller {
         Caller {
-            budget: BudgetState::new(),
-            request: Request::new(&options, Caller::START),
+            request: Request::new(&options, Caller::START).into(),
             now: Caller::START,
         }
     }
@@ -76,7 +77,7 @@ impl Caller {
     /// Polls until the step is not a wait.
     fn wait(&mut self) -> Step {
         for _ in 0..10_000 {
-            match self.request.poll(&mut self.budget, self.now) {
+            match self.request.poll(self.now) {
                 Step::Wait(ms) => self.now = self.now.wrapping_add(ms),
                 step => return step,
             }
@@ -86,11 +87,11 @@ impl Caller {
 
     /// Reports the result of the attempt in flight, and returns the step that will follow.
     fn report(&mut self, failure: Failure) -> Step {
-        let (request, budget) = (&mut self.request, &mut self.budget);
+        let request = &mut self.request;
         if failure.verdict.is_ok() {
-            request.report_success(budget, self.now);
+            request.report_success(None);
         } else {
-            request.report_failure(budget, &failure, self.now, self.now);
+            request.report_failure(&failure, None, self.now, self.now);
         }
         self.clone().wait()
     }

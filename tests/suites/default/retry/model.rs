@@ -3,52 +3,78 @@
 //! A history has up to [`MAX_ATTEMPTS`] attempts. Each may succeed, or fail with any verdict in the
 //! tables or any unlisted one. Unless the verdict rules it out, the request may have been dropped,
 //! applied, or delayed until any later time, even after the loop has ended. Another client may take
-//! a unique key, and the deadline or a cancellation may arrive at any step. `verify` may give any
-//! answer that is true.
+//! a unique key, and the deadline, a cancellation or an empty budget may arrive at any step.
+//! `verify` may give any answer that is true. The request may also be a second call with the same
+//! key, with or without the fact `resent`, whose first call has been stored or is still on its way.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use derrno::retry::retry_after::NEVER;
-use derrno::retry::{Failure, Options, Outcome, Request, Step, StopReason, Verification};
+use derrno::retry::{Budget, Failure, Options, Outcome, Step, StopReason, Verification};
 use derrno::{Advice, Effect, Facts, Kind, Lost, Operation, Verdict};
+use derrno_tests::retry::State;
 use foldhash::{HashMap, HashSet};
 
-use super::engine::{C, Engine, Rust};
+use super::engine::{C, Engine, Report, Rust};
 use super::{failure, verdicts};
 
+/// An earlier call with the same key counts as one attempt.
 const MAX_ATTEMPTS: u32 = 4;
 /// How many continued calls and inconclusive verifications a history may have, apart from a final
 /// run of "not found".
 const MAX_DETOURS: u8 = 1;
-const TIMEOUT_MS: u32 = 60_000;
+pub(super) const TIMEOUT_MS: u32 = 60_000;
 // Safety must not depend on the clock, so the clock need not be consistent. Using only these times
 // keeps the number of states finite.
 const REPORTED_AT: u32 = 0;
 const AFTER_ANY_PAUSE: u32 = TIMEOUT_MS / 2;
 
-const STORED_TWICE: &str = "stored twice";
-const FAILED_BUT_STORED: &str = "failed but stored";
+pub(super) const STORED_TWICE: &str = "stored twice";
+pub(super) const FAILED_BUT_STORED: &str = "failed but stored";
 const DONE_BUT_MISSING: &str = "done but not stored";
-const SENT_WITHOUT_SESSION: &str = "sent after its session was lost";
-const SENT_OUTSIDE_TRANSACTION: &str = "sent after its transaction was rolled back";
+pub(super) const SENT_WITHOUT_SESSION: &str = "sent after its session was lost";
+pub(super) const SENT_OUTSIDE_TRANSACTION: &str = "sent after its transaction was rolled back";
 const SENT_AFTER_UNLISTED: &str = "sent after an unlisted code";
 const READ_IN_DOUBT: &str = "a read is in doubt";
-const NEVER_VERIFIED: &str = "in doubt without having asked `verify`";
+pub(super) const NEVER_VERIFIED: &str = "in doubt without having asked `verify`";
+pub(super) const OWN_KEY_FAILED: &str = "failed although its own stored write rejected it";
+pub(super) const NEEDLESS_DOUBT: &str = "in doubt although no attempt can have been applied";
+const SENT_INTO_OLD_TRANSACTION: &str = "rerun without being told to roll back";
+const OVERRAN: &str = "did more than one read after the deadline";
 
 /// What the caller declared.
 #[derive(Clone, Copy)]
-struct Declared {
-    operation: Operation,
-    can_verify: bool,
+pub(super) struct Declared {
+    pub(super) operation: Operation,
+    pub(super) can_verify: bool,
+    /// Whether an earlier call had the same key, and whether the fact `resent` says so.
+    pub(super) call: Call,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Call {
+    First,
+    Repeated,
+    Resumed,
 }
 
 impl Declared {
     fn all() -> impl Iterator<Item = Declared> {
-        (0..=u8::MAX).flat_map(|bits| {
-            [false, true].map(|can_verify| Declared {
-                operation: Operation::from_bits(bits),
-                can_verify,
+        let operations = (0..=u8::MAX).map(Operation::from_bits);
+        let all = operations.flat_map(|operation| {
+            [Call::First, Call::Repeated, Call::Resumed].map(|call| {
+                [false, true].map(|can_verify| Declared {
+                    operation,
+                    can_verify,
+                    call,
+                })
             })
+        });
+        all.flatten().filter(|declared| match declared.call {
+            Call::First => true,
+            Call::Repeated => declared.has(Operation::UNIQUE),
+            Call::Resumed => declared.has(Operation::UNIQUE) || declared.has(Operation::IDEMPOTENT),
         })
     }
 
@@ -75,13 +101,19 @@ struct World {
     forbids_sending: Option<&'static str>,
     was_verified: bool,
     detours: u8,
+    /// Some result has left room for doubt.
+    is_unclear: bool,
+    /// A rejection that the key can cause has not been followed by an answer from `verify`.
+    awaits_answer: bool,
 }
 
 /// What a result says about the copy that was just sent.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 enum Fate {
     Accepted,
     Rejected,
+    /// Rejected in a way that a stored copy can cause.
+    KeyRejected,
     /// This call sent nothing, which says nothing about an earlier call that is still open.
     Unsent,
     Unknown,
@@ -89,15 +121,18 @@ enum Fate {
 }
 
 /// The result of an attempt, and the request after it has been reported.
-type Attempted = (Request, Fate, Option<&'static str>);
+type Attempted = (State, Fate, Option<&'static str>);
 
 struct Model<'a> {
     engine: &'a dyn Engine,
     declared: Declared,
-    /// Each failure that an attempt can have, and when it is reported.
-    failures: &'a [(Failure, u32)],
+    /// Each failure that an attempt can have.
+    failures: Vec<Report<'a>>,
     /// Thousands of results lead to a few distinct states, so they are computed once per request.
-    attempts: HashMap<Request, Vec<Attempted>>,
+    attempts: HashMap<State, Vec<Rc<[Attempted]>>>,
+    /// Many requests have the same results for one fate, which are explored once in each world.
+    groups: HashSet<Rc<[Attempted]>>,
+    explored: HashSet<(*const [Attempted], World)>,
     violations: BTreeSet<&'static str>,
     outcomes: HashSet<Outcome>,
 }
@@ -121,17 +156,26 @@ impl Model<'_> {
     }
 
     /// Returns what a failure promises, according to the documentation of its verdict.
-    fn meaning(&self, failure: &Failure) -> (Fate, Option<&'static str>) {
+    fn meaning(&self, failure: &Failure, after: State) -> (Fate, Option<&'static str>) {
         let (verdict, declared) = (failure.verdict, self.declared);
         let has_steps = declared.has(Operation::SEVERAL_STEPS);
         let is_transaction = declared.has_option(Operation::transaction);
         let is_one_call = !has_steps && !is_transaction && !declared.has_option(Operation::rereads);
         let is_known = is_one_call && !verdict.is_unlisted();
+        let facts = failure.status.facts();
+        let adds_doubt = facts.contains(Facts::SEVERAL_STEPS);
+        let is_uncommitted = is_transaction && facts.contains(Facts::BEFORE_COMMIT) && !adds_doubt;
+        let verifies_key = declared.has(Operation::UNIQUE) && declared.can_verify;
+        let rejected = match verifies_key && verdict.kind().may_be_own_write() {
+            true => Fate::KeyRejected,
+            false => Fate::Rejected,
+        };
         let fate = match (verdict.advice(), verdict.effect()) {
             (Advice::CONTINUE, _) if is_known => Fate::Open,
             _ if failure.unsent => Fate::Unsent,
             (Advice::NONE, Effect::APPLIED) if is_known => Fate::Accepted,
-            (_, Effect::NOT_APPLIED) if !has_steps => Fate::Rejected,
+            _ if is_uncommitted => rejected,
+            _ if verdict.given(facts).effect() == Effect::NOT_APPLIED && !has_steps => rejected,
             _ => Fate::Unknown,
         };
         // The live tests show that SQLite's "busy" leaves the transaction open.
@@ -144,33 +188,49 @@ impl Model<'_> {
             Some(SENT_WITHOUT_SESSION)
         } else if rolled_back && !is_transaction {
             Some(SENT_OUTSIDE_TRANSACTION)
+        } else if is_uncommitted && !after.lost().includes(Lost::TRANSACTION) {
+            Some(SENT_INTO_OLD_TRANSACTION)
         } else {
             None
         };
         (fate, forbidden)
     }
 
-    fn results(&self, request: Request) -> Vec<Attempted> {
+    fn results(&mut self, request: State) -> Vec<Rc<[Attempted]>> {
         let mut results =
             HashSet::from_iter([(self.engine.succeed(request), Fate::Accepted, None)]);
-        for (failure, now) in self.failures {
-            let (fate, forbidden) = self.meaning(failure);
-            results.insert((self.engine.fail(request, failure, *now), fate, forbidden));
+        for report in &self.failures {
+            let after = self.engine.fail(request, report);
+            let (fate, forbidden) = self.meaning(&report.failure, after);
+            results.insert((after, fate, forbidden));
         }
-        results.into_iter().collect()
+        let mut results = Vec::from_iter(results);
+        results.sort_unstable_by_key(|&(after, fate, forbidden)| (fate, after, forbidden));
+        let shared = |group: &[Attempted]| {
+            self.groups.insert(group.into());
+            Rc::clone(self.groups.get(group).expect("it was inserted"))
+        };
+        results.chunk_by(|a, b| a.1 == b.1).map(shared).collect()
     }
 
-    fn attempt(&mut self, request: Request, world: World, next: &mut Vec<(Request, World)>) {
+    fn attempt(&mut self, request: State, world: World, next: &mut Vec<(State, World)>) {
         if !self.attempts.contains_key(&request) {
-            self.attempts.insert(request, self.results(request));
+            let results = self.results(request);
+            self.attempts.insert(request, results);
         }
-        for &(request, fate, forbidden) in &self.attempts[&request] {
+        let groups = self.attempts[&request].iter();
+        let new =
+            Vec::from_iter(groups.filter(|group| self.explored.insert((Rc::as_ptr(group), world))));
+        for &(request, fate, forbidden) in new.into_iter().flat_map(|group| group.iter()) {
             let was_open = world.call_is_open;
             let world = World {
                 call_is_open: fate == Fate::Open,
                 forbids_sending: world.forbids_sending.or(forbidden),
                 was_verified: false,
                 detours: world.detours + u8::from(fate == Fate::Open),
+                is_unclear: world.is_unclear
+                    || matches!(fate, Fate::Accepted | Fate::Unknown | Fate::Open),
+                awaits_answer: world.awaits_answer || fate == Fate::KeyRejected,
                 ..world
             };
             let delayed = World {
@@ -184,15 +244,18 @@ impl Model<'_> {
                 }
                 Fate::Accepted => next.extend(self.deliver(world).map(|world| (request, world))),
                 Fate::Unsent if was_open => next.push((request, delayed)),
-                Fate::Rejected | Fate::Unsent | Fate::Open => next.push((request, world)),
+                Fate::Rejected | Fate::KeyRejected | Fate::Unsent | Fate::Open => {
+                    next.push((request, world))
+                }
                 // A delayed copy can arrive or be dropped at once, which covers the other cases.
                 Fate::Unknown => next.push((request, delayed)),
             }
         }
     }
 
-    fn verify(&self, request: Request, world: World, next: &mut Vec<(Request, World)>) {
-        let can_never_arrive = world.in_transit == 0 || self.deliver(world).is_none();
+    fn verify(&self, request: State, world: World, next: &mut Vec<(State, World)>) {
+        let can_never_arrive =
+            world.in_transit == 0 && !world.call_is_open || self.deliver(world).is_none();
         let answers = [
             (Ok(Verification::Found(())), world.stored > 0),
             (Ok(Verification::NotFound), true), // a stale replica can always say this
@@ -200,6 +263,7 @@ impl Model<'_> {
                 Ok(Verification::RuledOut),
                 world.stored == 0 && can_never_arrive,
             ),
+            (Err(Verdict::from_kind(Kind::NOT_FOUND)), true),
             (Err(Verdict::from_kind(Kind::TIMEOUT)), true),
             (Err(Verdict::from_kind(Kind::PERMISSION_DENIED)), true),
             (Err(Verdict::from_kind(Kind::SESSION_EXPIRED)), true),
@@ -213,6 +277,8 @@ impl Model<'_> {
                 forbids_sending: world.forbids_sending.or(forbidden),
                 was_verified: true,
                 detours: world.detours + u8::from(!is_conclusive),
+                awaits_answer: world.awaits_answer
+                    && answer.is_err_and(|verdict| verdict.kind() != Kind::NOT_FOUND),
                 ..world
             };
             next.push((self.engine.verified(request, answer), world));
@@ -225,17 +291,18 @@ impl Model<'_> {
                 request = answered;
             }
         }
-        let was_verified = true;
+        let (was_verified, awaits_answer) = (true, false);
         next.push((
             request,
             World {
                 was_verified,
+                awaits_answer,
                 ..world
             },
         ));
     }
 
-    fn finish(&mut self, request: Request, outcome: Outcome, world: World) {
+    fn finish(&mut self, request: State, outcome: Outcome, world: World) {
         let is_read = self.declared.has(Operation::READ);
         // Every copy that is still on its way may arrive after the loop has ended.
         let copies = world.in_transit + u8::from(world.call_is_open);
@@ -244,23 +311,25 @@ impl Model<'_> {
             .stored;
         self.violations
             .extend((at_most > 1).then_some(STORED_TWICE));
-        let ran_out_of_time = matches!(
-            request.stop_reason(),
-            Some(StopReason::Deadline | StopReason::Cancelled)
-        );
-        let skipped_verify = self.declared.can_verify && !world.was_verified && !ran_out_of_time;
+        let was_cancelled = request.stop_reason() == Some(StopReason::Cancelled);
+        let skipped_verify = self.declared.can_verify && !world.was_verified && !was_cancelled;
+        let may_doubt = world.is_unclear || world.awaits_answer || world.call_is_open;
+        // Without `resent`, a call learns of an earlier one only from a rejection and a fresh read.
+        let knows_all_copies = self.declared.call != Call::Repeated;
         self.outcomes.insert(outcome);
         self.violations.extend(match outcome {
-            Outcome::Failed if at_most > 0 => Some(FAILED_BUT_STORED),
+            Outcome::Failed if at_most > 0 && world.awaits_answer => Some(OWN_KEY_FAILED),
+            Outcome::Failed if at_most > 0 && knows_all_copies => Some(FAILED_BUT_STORED),
             Outcome::Done if world.stored == 0 && !is_read => Some(DONE_BUT_MISSING),
             Outcome::InDoubt if is_read => Some(READ_IN_DOUBT),
+            Outcome::InDoubt if !may_doubt => Some(NEEDLESS_DOUBT),
             Outcome::InDoubt if skipped_verify => Some(NEVER_VERIFIED),
             _ => None,
         });
     }
 
     /// Checks one state, and returns the unfinished states that can follow it.
-    fn step(&mut self, request: Request, world: World) -> Vec<(Request, World)> {
+    fn step(&mut self, request: State, world: World) -> Vec<(State, World)> {
         if world.stored > 1 {
             self.violations.insert(STORED_TWICE);
             return Vec::new();
@@ -287,7 +356,11 @@ impl Model<'_> {
         let (polled, step) = self.engine.poll(request, AFTER_ANY_PAUSE);
         next.push((self.engine.cancel(request), world));
         if request.attempts() > 0 {
-            next.push((self.engine.poll(request, TIMEOUT_MS).0, world));
+            match self.engine.poll(request, TIMEOUT_MS) {
+                (late, Step::Finished(_)) => next.push((late, world)),
+                (late, Step::Verify) if !world.was_verified => self.verify(late, world, &mut next),
+                _ => _ = self.violations.insert(OVERRAN),
+            }
         }
         match step {
             Step::Send => {
@@ -305,7 +378,8 @@ impl Model<'_> {
                     ..world
                 };
                 next.push((self.engine.cancel(polled), in_flight));
-                if polled.attempts() <= MAX_ATTEMPTS {
+                if polled.attempts() + u32::from(self.declared.call != Call::First) <= MAX_ATTEMPTS
+                {
                     self.attempt(polled, world, &mut next);
                 }
             }
@@ -325,38 +399,84 @@ impl Model<'_> {
     }
 }
 
-/// Returns the number of states and the violated properties for these declarations.
-fn check(
-    engine: &dyn Engine,
-    declarations: impl Iterator<Item = Declared>,
-) -> (usize, BTreeSet<&'static str>) {
-    let mut failures = Vec::new();
-    for failure in verdicts().into_iter().map(failure) {
-        failures.extend([(failure, REPORTED_AT), (failure.unsent(), REPORTED_AT)]);
+/// Returns every failure that an attempt can have. `empty` is a budget that denies retries.
+fn failures<'a>(operation: Operation, verdicts: &[Verdict], empty: &'a Budget) -> Vec<Report<'a>> {
+    let report = |failure| Report {
+        failure,
+        now: REPORTED_AT,
+        budget: None,
+    };
+    let with = |mut failure: Failure, facts| {
+        failure.status = failure.status.with_facts(facts);
+        report(failure)
+    };
+    let mut all = Vec::new();
+    for failure in verdicts.iter().copied().map(failure) {
+        all.extend([report(failure), report(failure.unsent())]);
+        if operation == operation.transaction() {
+            all.push(with(failure, Facts::BEFORE_COMMIT));
+        }
     }
     for kind in Kind::ALL.iter().filter(|kind| **kind != Kind::OK) {
         let failure = failure(Verdict::from_kind(*kind));
-        failures.extend([
-            (failure, TIMEOUT_MS),
-            (failure.retry_after(NEVER), REPORTED_AT),
+        let (now, budget) = (TIMEOUT_MS, Some(empty));
+        all.extend([
+            Report {
+                now,
+                ..report(failure)
+            },
+            Report {
+                budget,
+                ..report(failure)
+            },
+            report(failure.retry_after(NEVER)),
+            with(failure, Facts::BEFORE_COMMIT),
+            with(failure, Facts::BEFORE_COMMIT | Facts::SEVERAL_STEPS),
         ]);
     }
+    all
+}
+
+/// Returns the number of states and the violated properties for these declarations.
+pub(super) fn check(
+    engine: &dyn Engine,
+    declarations: impl Iterator<Item = Declared>,
+) -> (usize, BTreeSet<&'static str>) {
+    let (empty, timeout) = (Budget::new(), failure(Verdict::from_kind(Kind::TIMEOUT)));
+    let (sent, _) = Rust.poll(Rust.start(&Options::new(0, Operation::READ)), 0);
+    for mut request in [sent; 5] {
+        request.report_failure(&timeout, Some(&empty), 0, 0);
+    }
+    let verdicts = verdicts();
     let (mut states, mut violations) = (0, BTreeSet::new());
     for declared in declarations {
         let mut model = Model {
             engine,
             declared,
-            failures: &failures,
+            failures: failures(declared.operation, &verdicts, &empty),
             attempts: HashMap::default(),
+            groups: HashSet::default(),
+            explored: HashSet::default(),
             violations: BTreeSet::new(),
             outcomes: HashSet::default(),
         };
         let mut options = Options::new(TIMEOUT_MS, declared.operation);
         (options.can_verify, options.max_pause_ms) = (declared.can_verify, 1);
-        let start = (engine.start(&options), World::default());
-        if start.0.stop_reason().is_some() {
+        let is_resumed = declared.call == Call::Resumed;
+        if is_resumed {
+            options.facts = Facts::RESENT;
+        }
+        let request = engine.start(&options);
+        if request.stop_reason().is_some() {
             continue; // the options were refused
         }
+        // An earlier call's copy can arrive or be dropped at any time, including at once.
+        let world = World {
+            in_transit: u8::from(declared.call != Call::First),
+            is_unclear: is_resumed,
+            ..World::default()
+        };
+        let start = (request, world);
         let (mut seen, mut pending) = (HashSet::from_iter([start]), vec![start]);
         while let Some((request, world)) = pending.pop() {
             let next = model.step(request, world);
@@ -383,87 +503,4 @@ fn no_history_of_the_rust_engine_violates_a_property() {
 #[test]
 fn no_history_of_the_c_engine_violates_a_property() {
     prove("C", &C::load("retry-model"));
-}
-
-/// The Rust engine with a defect that derrno once had, put back by changing the engine's input.
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Defect {
-    /// "Not found" ends the doubt.
-    TrustsNotFound,
-    /// A request is retried after its session has expired.
-    IgnoresSession,
-    /// One statement is resent as if it were the whole transaction.
-    RedoesStatement,
-    /// A compare-and-set that rereads is accepted as unique.
-    AcceptsUniqueRereads,
-}
-
-impl Engine for Defect {
-    fn start(&self, options: &Options) -> Request {
-        let mut options = *options;
-        options.operation = match self {
-            Defect::TrustsNotFound => options.operation,
-            Defect::IgnoresSession => options.operation.new_session(),
-            Defect::RedoesStatement => options.operation.transaction(),
-            Defect::AcceptsUniqueRereads => Operation::UNIQUE.transaction(),
-        };
-        Rust.start(&options)
-    }
-
-    fn verified(&self, request: Request, answer: Result<Verification, Verdict>) -> Request {
-        let is_trusted = *self == Defect::TrustsNotFound && answer == Ok(Verification::NotFound);
-        let trusted = is_trusted.then_some(Ok(Verification::RuledOut));
-        Rust.verified(request, trusted.unwrap_or(answer))
-    }
-}
-
-#[test]
-fn the_model_catches_earlier_defects() {
-    use Defect::*;
-    let (write, unique) = (Operation::WRITE, Operation::UNIQUE);
-    for (defect, operation, expected) in [
-        (TrustsNotFound, write, STORED_TWICE),
-        (TrustsNotFound, unique.transaction(), FAILED_BUT_STORED),
-        (IgnoresSession, Operation::IDEMPOTENT, SENT_WITHOUT_SESSION),
-        (RedoesStatement, write, SENT_OUTSIDE_TRANSACTION),
-        (AcceptsUniqueRereads, unique.rereads(), STORED_TWICE),
-    ] {
-        let declared = Declared {
-            operation,
-            can_verify: true,
-        };
-        let (_, violations) = check(&defect, std::iter::once(declared));
-        assert!(violations.contains(expected), "{defect:?}: {violations:?}");
-    }
-}
-
-/// The model starts with nothing stored, which is not known of a resumed request.
-fn assert_resumed_requests_start_in_doubt(engine: &impl Engine) {
-    let refused = failure(Verdict::from_kind(Kind::UNAVAILABLE)).unsent();
-    for (operation, facts, expected) in [
-        (Operation::UNIQUE, Facts::RESENT, Outcome::InDoubt),
-        (Operation::IDEMPOTENT, Facts::RESENT, Outcome::InDoubt),
-        (Operation::UNIQUE, Facts::NONE, Outcome::Failed),
-        (Operation::READ, Facts::RESENT, Outcome::Failed),
-        (Operation::WRITE, Facts::RESENT, Outcome::Failed),
-    ] {
-        let mut options = Options::new(TIMEOUT_MS, operation);
-        options.facts = facts;
-        let new = engine.start(&options);
-        let unconnected = engine.fail(engine.poll(new, 0).0, &refused, 0);
-        assert_eq!(unconnected.stop_reason(), None, "{operation:?}");
-        for request in [new, unconnected] {
-            assert_eq!(
-                engine.cancel(request).outcome(),
-                expected,
-                "{operation:?} {facts:?}"
-            );
-        }
-    }
-}
-
-#[test]
-fn a_resumed_request_that_sends_nothing_stays_in_doubt() {
-    assert_resumed_requests_start_in_doubt(&Rust);
-    assert_resumed_requests_start_in_doubt(&C::load("retry-resumed"));
 }

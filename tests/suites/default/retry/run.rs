@@ -11,9 +11,7 @@ use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
 use derrno::codes::zookeeper;
-use derrno::retry::{
-    Budget, Clock, DelayClock, Failure, Retry, StopReason, ToFailure, Verification,
-};
+use derrno::retry::{Budget, Clock, DelayClock, Failure, Retry, StopReason, Verification};
 use derrno::{Doubt, Facts, Kind, Lost, Operation, Status, Verdict, retry};
 
 const LOST: Status = zookeeper::from_client(zookeeper::CONNECTIONLOSS.native(), 0);
@@ -109,8 +107,7 @@ fn request(address: SocketAddr, line: &str) -> io::Result<u8> {
 }
 
 #[test]
-fn threads_that_share_a_budget_write_each_line_once() {
-    static BUDGET: Budget = Budget::new();
+fn threads_write_each_line_once() {
     let (address, written) = server();
     std::thread::scope(|scope| {
         for thread in 0..4 {
@@ -120,10 +117,8 @@ fn threads_that_share_a_budget_write_each_line_once() {
                     b'y' => Ok(Verification::Found(b'k')),
                     _ => Ok(Verification::NotFound),
                 };
-                let retry = Retry::new(MINUTE, Operation::UNIQUE)
-                    .budget(&BUDGET)
-                    .pause(Duration::ZERO..=Duration::from_millis(10));
-                let response = retry.run_with_verify(|_| request(address, &line), verify);
+                let retry = Retry::new(MINUTE, Operation::UNIQUE);
+                let response = retry.verify_with(verify).run(|_| request(address, &line));
                 assert_eq!(response.unwrap_or_else(|error| panic!("{error}")), b'k');
             });
         }
@@ -139,19 +134,29 @@ fn threads_that_share_a_budget_write_each_line_once() {
 }
 
 #[test]
-fn callbacks_can_run_requests_through_the_same_budget() {
-    // This deadlocks if the lock is held during any callback.
-    static BUDGET: Budget = Budget::new();
-    let nested = || {
-        Retry::new(Duration::ZERO, Operation::WRITE)
-            .budget(&BUDGET)
-            .run(|_| Ok::<_, Status>(7))
+fn requests_that_share_a_budget_stop_retrying_together() {
+    let (budget, clock) = (Budget::new(), Virtual::default());
+    let retry = Retry::new(MINUTE, Operation::READ).budget(&budget);
+    for attempts in [5, 1] {
+        let result = poll_once(retry.run_async(&clock, async |_| Err::<(), _>(LOST)));
+        let error = result.expect("it does not yield").unwrap_err();
+        assert_eq!(
+            (error.reason, error.attempts),
+            (StopReason::Budget, attempts)
+        );
+    }
+}
+
+#[test]
+fn an_attempt_that_overruns_the_deadline_is_verified() {
+    let clock = Virtual::default();
+    let send = async |_| {
+        clock.now.set(90_000);
+        Err(LOST)
     };
-    let retry = Retry::new(MINUTE, Operation::WRITE).budget(&BUDGET);
-    let retry = retry.classify_with(|code: &Status| nested().map(|_| *code).expect("it succeeds"));
-    let send = |_| nested().map_or(Ok(0), |_| Err(LOST));
-    let verify = |_| nested().map(Verification::Found).map_err(|_| LOST);
-    assert_eq!(retry.run_with_verify(send, verify), Ok(7));
+    let retry = Retry::new(MINUTE, Operation::UNIQUE);
+    let retry = retry.verify_with(|_| async { Ok(Verification::Found(7)) });
+    assert_eq!(poll_once(retry.run_async_mut(&clock, send)), Some(Ok(7)));
 }
 
 #[test]
@@ -217,7 +222,8 @@ fn the_async_loop_can_be_spawned_on_tokio() {
             .run_async(tokio::time::sleep, |_| send(&attempts, &key))
             .await?;
         retry
-            .run_async_with_verify(tokio::time::sleep, |_| send(&attempts, &key), verify)
+            .verify_with(verify)
+            .run_async(tokio::time::sleep, |_| send(&attempts, &key))
             .await
     });
     assert_eq!(runtime.block_on(task).expect("no thread panicked"), Ok(3));
@@ -253,7 +259,7 @@ fn the_error_says_why_the_loop_stopped() {
 fn an_io_error_without_a_number_is_not_a_success() {
     for error in [io::Error::from_raw_os_error(0), io::Error::other("custom")] {
         assert!(
-            error.to_failure().verdict.effect() == derrno::Effect::MAYBE_APPLIED,
+            Failure::new(&error).verdict.effect() == derrno::Effect::MAYBE_APPLIED,
             "{error}"
         );
     }
@@ -290,7 +296,7 @@ fn a_stored_write_is_never_reported_as_failed() {
             .in_doubt()
     );
     let found = |_| Ok(Verification::Found(7));
-    assert_eq!(retry.run_with_verify(|_| Err(duplicate), found), Ok(7));
+    assert_eq!(retry.verify_with(found).run(|_| Err(duplicate)), Ok(7));
 }
 
 #[test]
@@ -298,7 +304,7 @@ fn a_doubtful_rejection_of_the_first_attempt_is_verified() {
     let exists = derrno::codes::jetstream::from_error(10071, 400, "");
     let retry = Retry::new(MINUTE, Operation::UNIQUE);
     let taken = |_| Ok(Verification::<()>::RuledOut);
-    let error = retry.run_with_verify(|_| Err(exists), taken).unwrap_err();
+    let error = retry.verify_with(taken).run(|_| Err(exists)).unwrap_err();
     assert_eq!((error.in_doubt(), error.error), (false, Some(exists)));
 }
 
@@ -346,11 +352,7 @@ fn a_flag_cancels_the_loop() {
 #[test]
 fn a_classifier_can_override_the_verdict_and_the_wait() {
     let busy = |code: &Status| {
-        Failure {
-            verdict: Verdict::from_kind(Kind::BUSY),
-            ..Failure::new(code)
-        }
-        .retry_after(5_000)
+        Failure::with_verdict(*code, Verdict::from_kind(Kind::BUSY)).retry_after(5_000)
     };
     let (clock, mut results) = (Virtual::default(), [Err(LOST), Ok(7)].into_iter());
     let retry = Retry::new(MINUTE, Operation::WRITE).classify_with(busy);
@@ -359,6 +361,25 @@ fn a_classifier_can_override_the_verdict_and_the_wait() {
         Some(Ok(7))
     );
     assert!(clock.now.get() >= 5_000);
+}
+
+#[test]
+fn an_error_type_can_state_the_delay_that_the_server_asked_for() {
+    struct Throttled(Duration);
+    impl derrno::ToStatus for Throttled {
+        fn status(&self) -> Status {
+            LOST
+        }
+        fn retry_after(&self) -> Option<Duration> {
+            Some(self.0)
+        }
+    }
+    let (clock, mut delays) = (Virtual::default(), [MINUTE / 2, Duration::MAX].into_iter());
+    let send = async |_| Err::<(), _>(Throttled(delays.next().expect("two attempts")));
+    let result = poll_once(Retry::new(MINUTE, Operation::READ).run_async_mut(&clock, send));
+    let reason = result.and_then(Result::err).map(|error| error.reason);
+    assert_eq!(reason, Some(StopReason::Pushback));
+    assert!(clock.now.get() >= 30_000);
 }
 
 #[test]

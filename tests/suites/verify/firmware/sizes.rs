@@ -58,7 +58,7 @@ const USES: [(&str, &str, Option<u64>); 13] = [
 
 /// The entry for the `retry` program without its `main`.
 const ENGINE: &str = "engine";
-const ENGINE_LABEL: &str = "retry engine alone (its functions and the kind table)";
+const ENGINE_LABEL: &str = "retry engine alone";
 
 /// Returns the flash size of each program on each board, minus the size of an empty program.
 fn measure() -> Vec<[u64; BOARDS.len()]> {
@@ -359,6 +359,8 @@ fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
         "-ffreestanding",
     ]);
     gcc.args(["-fcallgraph-info=su", "-I"]).arg(root("include"));
+    gcc.args(["-includederrno.h", "-include"])
+        .arg(root("ffi/vendor/facts.c"));
     run(gcc
         .arg("-c")
         .arg(root("ffi/vendor/retry.c"))
@@ -369,7 +371,7 @@ fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
     let graph =
         std::fs::read_to_string(out.join("engine.ci")).expect("gcc writes it beside the object");
     let flash = elf.flash_bytes();
-    let [report, poll] = ["derrno_request_report_failure_", "derrno_request_poll_"]
+    let [report, poll] = ["derrno_request_report_failure", "derrno_request_poll"]
         .map(|name| stack_usage(&graph, name));
     check_guide_block(
         "engine-c",

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
 
 use derrno::codes::errno::Platform;
 use derrno::codes::{dqlite, jetstream};
-use derrno::retry::{BudgetState, FOREVER, Failure, Options, Outcome, Request, Step, Verification};
+use derrno::retry::{FOREVER, Failure, Options, Outcome, Request, Step, Verification};
 use derrno::{Domain, Facts, Kind, Lost, Operation, Status, Verdict};
 use derrno_codes::{Client, Definition, definitions};
+use derrno_tests::retry::State;
 
 const DOMAINS: &str = "errno gai dqlite sqlite raft dqlitepy etcd grpc zookeeper \
                        nats jetstream nats_status nats_err nats_client";
@@ -155,27 +156,23 @@ fn distinct_verdicts() -> Vec<Verdict> {
     let rows = definitions().iter().flat_map(|domain| &domain.rows);
     let verdicts = rows.flat_map(|row| [row.verdict, row.verdict.into_unlisted()]);
     let key = |v: Verdict| {
-        let flags = (v.kind() == Kind::BUSY, v.is_unlisted(), v.is_ok());
-        (
-            v.advice().number(),
-            v.effect(),
-            v.doubt().bits(),
-            v.lost(),
-            flags,
-        )
+        let kind = (v.kind() == Kind::BUSY, v.kind().may_be_own_write());
+        let flags = (kind, v.is_unlisted(), v.is_ok());
+        (v.advice(), v.effect(), v.doubt().bits(), v.lost(), flags)
     };
     let distinct: BTreeMap<_, _> = verdicts.map(|verdict| (key(verdict), verdict)).collect();
     distinct.into_values().collect()
 }
 
-// Any other event is the verdict of a failed attempt or read.
+// Any other event is the verdict of a failed attempt or read, with any facts above it.
+const FACTS_SHIFT: u32 = 32;
 const SUCCESS: i64 = -1;
 const NOT_FOUND: i64 = -2;
 const RULED_OUT: i64 = -3;
 
 #[derive(Clone)]
 struct Run {
-    request: Request,
+    request: State,
     now: u32,
 }
 
@@ -183,7 +180,7 @@ impl Run {
     /// Starts the next step, skipping any wait.
     fn start(&mut self) -> Step {
         loop {
-            match self.request.poll(&mut BudgetState::new(), self.now) {
+            match self.request.poll(self.now) {
                 Step::Wait(ms) => self.now += ms,
                 step => return step,
             }
@@ -191,12 +188,10 @@ impl Run {
     }
 
     fn after(&self, event: i64) -> Run {
-        let (mut next, budget) = (self.clone(), &mut BudgetState::new());
+        let mut next = self.clone();
         let verdict = Verdict::from_bits(event as u32);
-        let failure = Failure {
-            verdict,
-            ..Failure::new(&derrno::no_response())
-        };
+        let facts = Facts::from_bits((event >> FACTS_SHIFT) as _);
+        let failure = Failure::with_verdict(derrno::no_response().with_facts(facts), verdict);
         let answer = match event {
             SUCCESS => Ok(Verification::Found(())),
             NOT_FOUND => Ok(Verification::NotFound),
@@ -205,8 +200,8 @@ impl Run {
         };
         match (next.start(), event) {
             (Step::Verify, _) => next.request.report_verification(answer, next.now, 0),
-            (_, SUCCESS) => next.request.report_success(budget, next.now),
-            _ => next.request.report_failure(budget, &failure, next.now, 0),
+            (_, SUCCESS) => next.request.report_success(None),
+            _ => next.request.report_failure(&failure, None, next.now, 0),
         }
         next
     }
@@ -233,7 +228,7 @@ impl Run {
 fn histories(options: &Options, verdicts: &[Verdict], out: &mut String) {
     let (operation, facts) = (options.operation.bits(), options.facts.bits());
     let start = format!("{operation} {facts} {}", u8::from(options.can_verify));
-    let request = Request::new(options, 0);
+    let request = Request::new(options, 0).into();
     let (mut queue, mut seen) = (
         VecDeque::from([(start, Run { request, now: 0 })]),
         HashSet::new(),
@@ -243,11 +238,29 @@ fn histories(options: &Options, verdicts: &[Verdict], out: &mut String) {
         *out += &format!("history\t{history}\t\t{state}\n");
         let bits = |verdict: Verdict| i64::from(verdict.bits());
         let events: Vec<i64> = match (seen.insert(state), run.clone().start()) {
-            (true, Step::Send) => verdicts.iter().copied().map(bits).collect(),
+            (true, Step::Send) => {
+                let timeout = bits(Verdict::from_kind(Kind::TIMEOUT));
+                let facts = [Facts::NONE, Facts::SEVERAL_STEPS, Facts::RESENT];
+                let facts = facts.map(|more| i64::from((Facts::BEFORE_COMMIT | more).bits()));
+                let uncommitted = facts.map(|facts| timeout | facts << FACTS_SHIFT);
+                let uncommitted = uncommitted.into_iter().filter(|_| !verdicts.is_empty());
+                verdicts
+                    .iter()
+                    .copied()
+                    .map(bits)
+                    .chain(uncommitted)
+                    .collect()
+            }
             (true, Step::Verify) => {
                 let timeout = Verdict::from_kind(Kind::TIMEOUT);
                 let reads = Lost::ALL.iter().map(|lost| bits(timeout.with_lost(*lost)));
-                reads.chain([NOT_FOUND, RULED_OUT]).collect()
+                reads
+                    .chain([
+                        bits(Verdict::from_kind(Kind::NOT_FOUND)),
+                        NOT_FOUND,
+                        RULED_OUT,
+                    ])
+                    .collect()
             }
             _ => continue,
         };

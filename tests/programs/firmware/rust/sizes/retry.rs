@@ -3,7 +3,7 @@
 #![no_std]
 #![no_main]
 use core::hint::black_box;
-use derrno::retry::{BudgetState, Failure, Options, Request, Step, Verification};
+use derrno::retry::{Budget, Failure, Options, Request, Step, Verification};
 use derrno::{Operation, Verdict};
 
 #[inline(never)]
@@ -12,15 +12,15 @@ fn new(options: &Options, now: u32) -> Request {
 }
 
 #[inline(never)]
-fn poll(request: &mut Request, budget: &mut BudgetState, now: u32) -> Step {
-    request.poll(budget, now)
+fn poll(request: &mut Request, now: u32) -> Step {
+    request.poll(now)
 }
 
 #[inline(never)]
-fn report(request: &mut Request, budget: &mut BudgetState, failure: Option<&Failure>, now: u32) {
+fn report(request: &mut Request, budget: Option<&Budget>, failure: Option<&Failure>, now: u32) {
     match failure {
-        Some(failure) => request.report_failure(budget, failure, now, black_box(0)),
-        None => request.report_success(budget, now),
+        Some(failure) => request.report_failure(failure, budget, now, black_box(0)),
+        None => request.report_success(budget),
     }
 }
 
@@ -37,15 +37,15 @@ fn report_verification(request: &mut Request, result: Result<Verification, Verdi
 derrno_firmware::measured!(|native| {
     // Prevent the optimizer from seeing the arguments or the state kept between calls.
     let any = || black_box(native as u32);
-    let mut budget = black_box(BudgetState::new());
+    let budget = Budget::new();
     let mut request = new(black_box(&Options::new(0, Operation::WRITE)), any());
-    black_box((&mut request, &mut budget));
-    black_box(poll(&mut request, &mut budget, any()));
+    black_box(&mut request);
+    black_box(poll(&mut request, any()));
     let failure = derrno_firmware::failure(Verdict::OK);
-    report(&mut request, &mut budget, black_box(Some(&failure)), any());
-    black_box((&mut request, &mut budget));
+    report(&mut request, black_box(Some(&budget)), black_box(Some(&failure)), any());
+    black_box(&mut request);
     cancel(&mut request);
     report_verification(&mut request, black_box(Err(Verdict::OK)), any());
-    black_box((&mut request, &mut budget));
+    black_box(&mut request);
     request.outcome() as u32
 });

@@ -58,10 +58,5 @@ macro_rules! measured {
 
 /// Returns a failure with this verdict, without linking a table.
 pub const fn failure(verdict: derrno::Verdict) -> derrno::retry::Failure {
-    derrno::retry::Failure {
-        status: derrno::Status::new(derrno::Domain::NONE, 0),
-        verdict,
-        retry_after_ms: 0,
-        unsent: false,
-    }
+    derrno::retry::Failure::with_verdict(derrno::Status::new(derrno::Domain::NONE, 0), verdict)
 }

@@ -20,7 +20,7 @@
 use core::hint::black_box;
 use core::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
-use derrno::retry::{BudgetState, Options, Request};
+use derrno::retry::{Budget, Options, Request};
 use derrno::{Domain, Kind, Operation, Status, Verdict};
 use derrno_firmware::board::{start_clock, ticks};
 use derrno_firmware::{done, entry, host};
@@ -136,11 +136,9 @@ fn stack(work: fn(Domain, i32) -> Verdict, native: i32) -> u32 {
 }
 
 /// The states are static so that they do not count toward the stack usage of a decision.
-static mut STATES: (Request, BudgetState) = INITIAL;
-const INITIAL: (Request, BudgetState) = (
-    Request::new(&Options::new(60_000, Operation::UNIQUE), 0),
-    BudgetState::new(),
-);
+static mut REQUEST: Request = INITIAL;
+static BUDGET: Budget = Budget::new();
+const INITIAL: Request = Request::new(&Options::new(60_000, Operation::UNIQUE), 0);
 /// The number of decisions that are timed for each kind.
 const DECISIONS: u32 = 100;
 
@@ -148,26 +146,21 @@ const DECISIONS: u32 = 100;
 #[inline(never)]
 fn decide(_: Domain, native: i32) -> Verdict {
     // SAFETY: this program has one thread, and no interrupt handler accesses the states.
-    let (request, budget) = unsafe { &mut *(&raw mut STATES) };
-    *request = black_box(&INITIAL).0;
-    request.poll(budget, black_box(4_711));
+    let (request, budget) = (unsafe { &mut *(&raw mut REQUEST) }, Some(&BUDGET));
+    *request = INITIAL;
+    black_box(&mut *request);
+    request.poll(black_box(4_711));
     let verdict = Verdict::from_bits(native.cast_unsigned());
     if verdict.is_ok() {
-        request.report_success(budget, 4_711);
+        request.report_success(budget);
     } else {
         let failure = derrno_firmware::failure(verdict);
-        request.report_failure(budget, &failure, 4_711, native.cast_unsigned());
+        request.report_failure(&failure, budget, 4_711, native.cast_unsigned());
     }
     Verdict::from_bits(request.outcome() as u32)
 }
 
 fn decisions(kind: u8, decide: fn(Domain, i32) -> Verdict) -> u32 {
-    // SAFETY: as in `decide`.
-    unsafe { STATES = INITIAL };
-    decide(
-        Domain::SQLITE,
-        Verdict::from_kind(Kind::TIMEOUT).bits().cast_signed(),
-    );
     let word = Verdict::from_kind(Kind::from_number(kind))
         .bits()
         .cast_signed();

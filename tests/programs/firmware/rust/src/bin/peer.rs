@@ -10,7 +10,7 @@
 #![no_std]
 #![no_main]
 
-use derrno::retry::{BudgetState, Options, Outcome, Request, Step, Verification};
+use derrno::retry::{Options, Outcome, Request, Step, Verification};
 use derrno::{Kind, Operation, Verdict};
 use derrno_firmware::board::{receive, send};
 use derrno_firmware::{done, entry, failure};
@@ -47,13 +47,13 @@ impl Peer {
 }
 
 /// The low byte of `options` holds the operation, and bit 8 enables verification.
-fn write(peer: &mut Peer, budget: &mut BudgetState, options: u32) -> (Outcome, u32) {
+fn write(peer: &mut Peer, options: u32) -> (Outcome, u32) {
     let can_verify = options & 0x100 != 0;
     let mut options = Options::new(TIMEOUT, Operation::from_bits(options as u8));
     options.can_verify = can_verify;
     let mut request = Request::new(&options, peer.now);
     loop {
-        match request.poll(budget, peer.now) {
+        match request.poll(peer.now) {
             Step::Send => {
                 let number = request.attempts();
                 let mut response = peer.message(b'p', number, 0);
@@ -62,7 +62,7 @@ fn write(peer: &mut Peer, budget: &mut BudgetState, options: u32) -> (Outcome, u
                 }
                 let kind = match response.0 {
                     b'o' => {
-                        request.report_success(budget, peer.now);
+                        request.report_success(None);
                         continue;
                     }
                     b'b' => Kind::BUSY,
@@ -70,7 +70,7 @@ fn write(peer: &mut Peer, budget: &mut BudgetState, options: u32) -> (Outcome, u
                     _ => Kind::TIMEOUT,
                 };
                 let failure = failure(Verdict::from_kind(kind));
-                request.report_failure(budget, &failure, peer.now, peer.random());
+                request.report_failure(&failure, None, peer.now, peer.random());
             }
             Step::Verify => {
                 let verification = match peer.message(b'l', 0, 0).0 {
@@ -82,6 +82,7 @@ fn write(peer: &mut Peer, budget: &mut BudgetState, options: u32) -> (Outcome, u
             }
             Step::Wait(ms) => drop(peer.message(b's', ms, 0)),
             Step::Finished(outcome) => return (outcome, request.attempts()),
+            _ => request.cancel(),
         }
     }
 }
@@ -89,10 +90,9 @@ fn write(peer: &mut Peer, budget: &mut BudgetState, options: u32) -> (Outcome, u
 #[entry]
 fn main() -> ! {
     let mut peer = Peer { now: 0, random: 1 };
-    let mut budget = BudgetState::new();
     let (mut letter, mut operation) = peer.message(b'd', 0, 0);
     while letter != b'e' {
-        let (outcome, attempts) = write(&mut peer, &mut budget, operation);
+        let (outcome, attempts) = write(&mut peer, operation);
         (letter, operation) = peer.message(b'd', outcome as u32, attempts);
     }
     done()
