@@ -51,6 +51,10 @@ bench-c: ## time lookups from C (`cargo bench` covers Rust)
 	$(CC) $(CFLAGS) -Iinclude benches/lookup.c $(CLIB)/libderrno.a -lzookeeper_mt -o $(BUILD)/bench-c
 	$(BUILD)/bench-c
 
+bench-retry: setup-verify ## time the retry loop on real servers (5 minutes, not in CI); rewrites benches/RETRY.md
+	$(PYTHON)/bin/python -B benches/retry.py > $(BUILD)/retry.md
+	mv $(BUILD)/retry.md benches/RETRY.md
+
 # The server logs that `make test` produces. Set BASELINE to another build of the tool to compare the two.
 SCAN_LOGS ?= $(BUILD)/scratch
 SCAN_MB ?= 50
