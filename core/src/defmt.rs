@@ -8,7 +8,7 @@ use crate::domain::Domain;
 use crate::doubt::{Doubt, Facts};
 use crate::generated::defmt::{FIRST_ROWS, WITH_CONTEXT, WITH_FACT, WITH_ROW, variants};
 use crate::kind::Kind;
-use crate::log::Record;
+use crate::log::{Firmware, Record};
 use crate::status::Status;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
@@ -208,11 +208,14 @@ impl Format for Record {
         for address in self.backtrace.iter() {
             write!(f, ", maybe from {=u32:#010x}", address);
         }
-        if let Some(firmware) = self.firmware {
+        let Firmware { version, image } = self.firmware;
+        if version | image != 0 {
+            // The image ID is printed like the start of the build ID.
             write!(
                 f,
                 ", version {=u32}, image {=u32:08x}",
-                firmware.version, firmware.image
+                version,
+                image.swap_bytes()
             );
         }
         if self.dropped != 0 {

@@ -2,7 +2,7 @@
 //! `ffi/vendor/log.c` implements the same functions in C.
 //!
 //! # Safety
-//! Only the header calls these functions. It passes a journal of `103 + 15 * slots` words, holds
+//! Only the header calls these functions. It passes a journal of `107 + 15 * slots` words, holds
 //! the journal's lock, and passes valid pointers to the structures below.
 
 use core::mem::MaybeUninit;
@@ -10,7 +10,7 @@ use core::slice;
 
 use derrno::log::{
     Args, Backtrace, Event, Firmware, Header, MAX_ARGS, MAX_BACKTRACE, MAX_FRAME, RawJournal,
-    Record,
+    Record, is_fatal,
 };
 use derrno::{Domain, Severity, Status};
 
@@ -74,10 +74,9 @@ struct PlainRecord {
     args_len: u32,
     args: [u32; MAX_ARGS],
     current_boot: u32,
-    severity: u32,
+    level: u32,
     signs: u32,
     varied: u32,
-    has_firmware: u32,
     version: u32,
     image: u32,
     backtrace_length: u32,
@@ -89,7 +88,6 @@ struct PlainRecord {
 struct Frame {
     size: usize,
     sequence: u32,
-    bookmark: [u8; 6],
     bytes: [u8; MAX_FRAME],
 }
 
@@ -106,40 +104,58 @@ unsafe fn open<'a>(words: *mut u32, slots: usize) -> RawJournal<'a> {
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn derrno_journal_recover_(words: *mut u32, slots: usize) {
+unsafe extern "C" fn derrno_journal_recover(words: *mut u32, slots: usize) {
     // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }.recover();
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn derrno_journal_log_(
-    words: *mut u32,
-    slots: usize,
-    event: &PlainEvent<'_>,
-) -> u32 {
+unsafe extern "C" fn derrno_journal_log(words: *mut u32, slots: usize, event: &PlainEvent<'_>) {
     // SAFETY: the caller upholds the module's safety contract.
-    unsafe { open(words, slots) }.insert(&event.event())
+    unsafe { open(words, slots) }.log(&event.event());
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn derrno_journal_crash_(
+unsafe extern "C" fn derrno_journal_crash(
     words: *mut u32,
     slots: usize,
     event: &PlainEvent<'_>,
     backtrace: *const u32,
     length: usize,
-) {
+) -> u32 {
     let backtrace = match length {
         0 => &[],
         // SAFETY: `backtrace` points to `length` words, and is only null if there are none.
         _ => unsafe { slice::from_raw_parts(backtrace, length) },
     };
     // SAFETY: the caller upholds the module's safety contract.
-    unsafe { open(words, slots) }.log_crash(&event.event(), backtrace);
+    unsafe { open(words, slots) }.log_crash(&event.event(), backtrace)
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn derrno_journal_peek_(
+unsafe extern "C" fn derrno_journal_message(
+    words: *mut u32,
+    slots: usize,
+    crash: u32,
+    text: *const u8,
+    limit: usize,
+) {
+    // SAFETY: `text` points to a C string or to `limit` bytes, and the search stops at either end.
+    let end = (0..limit).position(|at| unsafe { text.add(at).read() } == 0);
+    // SAFETY: the search has read these bytes, and `text` is not null.
+    let text = unsafe { slice::from_raw_parts(text, end.map_or(limit, |end| end + 1)) };
+    // SAFETY: the caller upholds the module's safety contract.
+    unsafe { open(words, slots) }.log_message(crash, text);
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn derrno_journal_date(words: *mut u32, slots: usize, event: &PlainEvent<'_>) {
+    // SAFETY: the caller upholds the module's safety contract.
+    unsafe { open(words, slots) }.log_date(&event.event());
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn derrno_journal_peek(
     words: *mut u32,
     slots: usize,
     out: &mut MaybeUninit<PlainRecord>,
@@ -149,7 +165,7 @@ unsafe extern "C" fn derrno_journal_peek_(
     let Some(record) = journal.peek() else {
         return false;
     };
-    let Firmware { version, image } = journal.peeked_firmware();
+    let Firmware { version, image } = record.firmware;
     out.write(PlainRecord {
         code: PlainCode {
             domain: record.status.table_domain().number(),
@@ -168,10 +184,9 @@ unsafe extern "C" fn derrno_journal_peek_(
         args_len: record.args.len() as u32,
         args: core::array::from_fn(|i| record.args.get(i).copied().unwrap_or(0)),
         current_boot: journal.boot().into(),
-        severity: journal.peeked_severity().number().into(),
+        level: journal.peeked_level(),
         signs: record.args.signed().into(),
         varied: record.varied.into(),
-        has_firmware: record.firmware.is_some().into(),
         version,
         image,
         backtrace_length: record.backtrace.len() as u32,
@@ -181,23 +196,24 @@ unsafe extern "C" fn derrno_journal_peek_(
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn derrno_journal_confirm_(words: *mut u32, slots: usize, sequence: u32) {
+unsafe extern "C" fn derrno_journal_confirm(words: *mut u32, slots: usize, sequence: u32) {
     // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }.confirm(sequence);
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn derrno_journal_continue_(words: *mut u32, slots: usize, bookmark: &[u8; 6]) {
-    let [low, high, sequence @ ..] = *bookmark;
+unsafe extern "C" fn derrno_journal_continue(
+    words: *mut u32,
+    slots: usize,
+    boot: u16,
+    sequence: u32,
+) {
     // SAFETY: the caller upholds the module's safety contract.
-    unsafe { open(words, slots) }.continue_from(
-        u16::from_le_bytes([low, high]),
-        u32::from_le_bytes(sequence),
-    );
+    unsafe { open(words, slots) }.continue_from(boot, sequence);
 }
 
 #[unsafe(no_mangle)]
-extern "C" fn derrno_log_encode_(out: &mut MaybeUninit<Frame>, plain: &PlainRecord) {
+extern "C" fn derrno_log_encode(out: &mut MaybeUninit<Frame>, plain: &PlainRecord) {
     let args = plain
         .args
         .get(..plain.args_len as usize)
@@ -217,20 +233,16 @@ extern "C" fn derrno_log_encode_(out: &mut MaybeUninit<Frame>, plain: &PlainReco
         last_boot: plain.last_boot as u16,
         sequence: plain.sequence,
         dropped: plain.dropped,
-        firmware: (plain.has_firmware != 0).then_some(Firmware {
+        firmware: Firmware {
             version: plain.version,
             image: plain.image,
-        }),
+        },
+        is_fatal: is_fatal(plain.level),
         backtrace: Backtrace::new(backtrace.unwrap_or(&plain.backtrace)),
     };
-    let ([low, high, ..], [a, b, c, d]) = (
-        plain.current_boot.to_le_bytes(),
-        record.next_sequence().to_le_bytes(),
-    );
     let frame = out.write(Frame {
         size: 0,
         sequence: record.sequence,
-        bookmark: [low, high, a, b, c, d],
         bytes: [0; MAX_FRAME],
     });
     frame.size = record.encode_frame(&mut frame.bytes).len();

@@ -36,20 +36,12 @@ extern "C" {
 // The maximum number of return addresses in the record of a crash.
 #define DERRNO_MAX_BACKTRACE 12
 
-// The boot count and the sequence number. Save the bookmark in persistent storage so that both
-// counters resume after a power loss.
-struct derrno_bookmark {
-    uint8_t bytes[6];
-};
-
 // One record, encoded for a serial line, a message or a file. Frames are self-delimiting, so they
 // can be concatenated. They can also share a serial line with text, as long as nothing is written
 // in the middle of a frame.
 struct derrno_frame {
     size_t size;
     uint32_t sequence_;
-    // The position after this frame. Only persistent storage needs it.
-    struct derrno_bookmark bookmark;
     uint8_t bytes[DERRNO_MAX_FRAME];
 };
 
@@ -85,12 +77,15 @@ struct derrno_text_frame {
 // `build_id` points to the GNU build ID, or is NULL. The first four bytes of the ID are logged, so
 // that `derrno decode --elf` can reject a mismatched ELF file.
 //
-// Call this function first: every later fatal record contains the version and the ID. If the
-// journal did not survive a pin, software, watchdog or lockup reset, it logs boot:JOURNAL_LOST too.
+// Call this function first: every later record contains the version and the ID. If the journal did
+// not survive a pin, software, watchdog or lockup reset, it logs boot:JOURNAL_LOST too.
 static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id);
 
 // Logs the current time in seconds since 1970-01-01 UTC. Call it once per boot, when the time
 // becomes known; `derrno decode` uses it to date the other records of that boot.
+//
+// The date occupies a slot for as long as one of those records does. It is dropped only if the
+// journal has a single slot, or is full of fatal records and their dates.
 static inline void derrno_log_wall_clock(uint32_t unix_seconds);
 
 // Logs boot:FAULT with the address of the faulting instruction, the return address, the status
@@ -116,11 +111,6 @@ static inline const char *derrno_log_text(const struct derrno_frame *frame,
 // was already confirmed.
 static inline void derrno_log_confirm(const struct derrno_frame *frame);
 
-// Restores the boot count and the sequence number from the bookmark of the last stored frame. Call
-// this function at every boot, before the first derrno_log_peek(). It does nothing if the journal
-// survived a reset with its numbering intact.
-static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
-
 // Places the journal in memory that the start-up code does not clear. Zephyr and ESP-IDF provide
 // the section; other linker scripts need `.noinit (NOLOAD) : { *(.noinit*) } > RAM`. Define this
 // macro to use another section or compiler.
@@ -132,7 +122,7 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 #endif
 #endif
 
-// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It occupies 412 bytes of
+// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It occupies 428 bytes of
 // RAM, plus 60 for each record. Use this macro once, at file scope, after including a port. Other
 // source files can log without including a port.
 #define DERRNO_LOG_DEFINE(slots) \
@@ -143,7 +133,7 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
         static bool recovered; \
         const uint32_t state = DERRNO_LOCK(); \
         if (!recovered) { \
-            derrno_journal_recover_(derrno_journal, (slots)); \
+            derrno_journal_recover(derrno_journal, (slots)); \
             recovered = true; \
         } \
         return state; \
@@ -156,17 +146,26 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
         const uint32_t severity = derrno_severity(DERRNO_LOG_CLASSIFY_(code)); \
         const struct derrno_event_ event = DERRNO_EVENT_(code, severity, site, args); \
         const uint32_t state = derrno_log_lock_(); \
-        derrno_journal_log_(derrno_journal, (slots), &event); \
+        derrno_journal_log(derrno_journal, (slots), &event); \
         (void)state; \
         DERRNO_UNLOCK(state); \
     } \
-    void derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args, \
-                           const uint32_t *backtrace, size_t length) { \
+    void derrno_log_date_(const uint32_t *args) { \
+        const struct derrno_event_ event = DERRNO_EVENT_( \
+            derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_WALL_CLOCK), 0, 0, args); \
+        const uint32_t state = derrno_log_lock_(); \
+        derrno_journal_date(derrno_journal, (slots), &event); \
+        derrno_log_unlock_(state); \
+    } \
+    uint32_t derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args, \
+                               const uint32_t *backtrace, size_t length) { \
         const struct derrno_event_ event = DERRNO_EVENT_( \
             derrno_from_native(DERRNO_DOMAIN_BOOT, native), DERRNO_SEVERITY_FATAL, site, args); \
         const uint32_t state = derrno_log_lock_(); \
-        derrno_journal_crash_(derrno_journal, (slots), &event, backtrace, length); \
+        const uint32_t crash = \
+            derrno_journal_crash(derrno_journal, (slots), &event, backtrace, length); \
         derrno_log_unlock_(state); \
+        return crash; \
     } \
     DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_status code, const uint32_t *args) { \
         derrno_log_at_(code, args, DERRNO_CALL_SITE_()); \
@@ -192,16 +191,28 @@ enum { DERRNO_LOCK, DERRNO_UNLOCK, DERRNO_NOW_MS }; // include a header from <de
 #define DERRNO_LOG_CLASSIFY_ derrno_classify
 #endif
 
-#define DERRNO_JOURNAL_WORDS_(slots) (103 + 15 * (slots))
+#define DERRNO_JOURNAL_WORDS_(slots) (107 + 15 * (slots))
 #define DERRNO_JOURNAL_BOOT_ 5
-#define DERRNO_JOURNAL_IMAGE_ 42
+#define DERRNO_JOURNAL_GUARD_ 42
+
+// The level of a record decides what a full journal or store keeps. A crash outranks its own
+// message, which is fatal. A date that other records depend on outranks all of them.
+enum {
+    DERRNO_LEVEL_INFO_ = DERRNO_SEVERITY_INFO + 1,
+    DERRNO_LEVEL_WARNING_,
+    DERRNO_LEVEL_ERROR_,
+    DERRNO_LEVEL_FATAL_,
+    DERRNO_LEVEL_CRASH_,
+    DERRNO_LEVEL_DATE_
+};
+#define DERRNO_IS_FATAL_(level) ((level) == DERRNO_LEVEL_FATAL_ || (level) == DERRNO_LEVEL_CRASH_)
 
 // An event's arguments are five words: their types, and then the values, padded with zeros. The
 // types are this number, with bit i set if argument i is signed.
 #define DERRNO_UNSIGNED_ARGS_(count) (1u << (count))
 
 struct derrno_event_ {
-    struct derrno_status code;
+    struct derrno_status status;
     uint32_t severity, site, time, version, image;
     const uint32_t *args;
 };
@@ -210,28 +221,31 @@ struct derrno_event_ {
     {code, severity, site, DERRNO_NOW_MS(), derrno_log_firmware_[0], derrno_log_firmware_[1], args}
 
 struct derrno_record_ {
-    struct derrno_status code;
+    struct derrno_status status;
     uint32_t time, site, sequence, boot, count, last_time, last_boot, dropped;
     uint32_t args[5]; // the argument count, followed by the arguments
-    uint32_t current_boot; // for the bookmark
-    uint32_t severity;
+    uint32_t current_boot; // for the store
+    uint32_t level;
     uint32_t signs, varied; // one bit for each argument
-    uint32_t has_firmware, version, image; // all 0 unless the record is fatal
+    uint32_t version, image;
     uint32_t backtrace_length;
     uint32_t backtrace[DERRNO_MAX_BACKTRACE]; // padded with zeros
 };
 
-// Provided by libderrno or derrno.c. These functions use neither the lock nor the clock, and accept
-// any contents of `journal`.
-void derrno_journal_recover_(uint32_t *journal, size_t slots);
-uint32_t derrno_journal_log_(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
-void derrno_journal_crash_(uint32_t *journal, size_t slots, const struct derrno_event_ *event,
-                           const uint32_t *backtrace, size_t length);
-bool derrno_journal_peek_(uint32_t *journal, size_t slots, struct derrno_record_ *record);
-void derrno_journal_confirm_(uint32_t *journal, size_t slots, uint32_t sequence);
-void derrno_journal_continue_(uint32_t *journal, size_t slots,
-                              const struct derrno_bookmark *bookmark);
-void derrno_log_encode_(struct derrno_frame *frame, const struct derrno_record_ *record);
+// Provided by libderrno or derrno.c for this header, and therefore part of the library's ABI. Each
+// performs the operation of the same name in the wire format. They use neither the lock nor the
+// clock, and accept any contents of `journal`. No pointer may be NULL, except an empty backtrace.
+void derrno_journal_recover(uint32_t *journal, size_t slots);
+void derrno_journal_log(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
+void derrno_journal_date(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
+uint32_t derrno_journal_crash(uint32_t *journal, size_t slots, const struct derrno_event_ *event,
+                              const uint32_t *backtrace, size_t length);
+void derrno_journal_message(uint32_t *journal, size_t slots, uint32_t crash, const char *text,
+                            size_t limit);
+bool derrno_journal_peek(uint32_t *journal, size_t slots, struct derrno_record_ *record);
+void derrno_journal_confirm(uint32_t *journal, size_t slots, uint32_t sequence);
+void derrno_journal_continue(uint32_t *journal, size_t slots, uint16_t boot, uint32_t sequence);
+void derrno_log_encode(struct derrno_frame *frame, const struct derrno_record_ *record);
 
 // Provided by DERRNO_LOG_DEFINE.
 extern uint32_t derrno_journal[];
@@ -244,8 +258,18 @@ void derrno_log_at_(struct derrno_status code, const uint32_t *args, uint32_t si
 void derrno_log_here_(struct derrno_status code, const uint32_t *args);
 void derrno_log_panic_(uint32_t line, const char *file);
 // Repairs the journal, and logs a fatal boot code. `backtrace` may be NULL if `length` is 0.
-void derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,
-                       const uint32_t *backtrace, size_t length);
+// Returns a handle for derrno_log_message_().
+uint32_t derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,
+                           const uint32_t *backtrace, size_t length);
+void derrno_log_date_(const uint32_t *args);
+
+// Attaches at most `limit` bytes of a string to a crash, unless that crash was merged into an
+// earlier record. Every 16 bytes take one slot.
+static inline void derrno_log_message_(uint32_t crash, const char *text, size_t limit) {
+    const uint32_t state = derrno_log_lock_();
+    derrno_journal_message(derrno_journal, derrno_log_slots_, crash, text, limit);
+    derrno_log_unlock_(state);
+}
 
 struct derrno_backtrace_ {
     size_t length;
@@ -312,14 +336,10 @@ enum { DERRNO_STATUS_UNKNOWN_, DERRNO_STATUS_CFSR_, DERRNO_STATUS_MCAUSE_, DERRN
     DERRNO_LOG_SEVENTH_(__VA_ARGS__, DERRNO_LOG5_, DERRNO_LOG4_, DERRNO_LOG3_, DERRNO_LOG2_, \
                         DERRNO_LOG1_, DERRNO_LOG0_, ~)(__VA_ARGS__)
 
-// Logs a code of the boot domain with up to two arguments and no call site.
-static inline void derrno_log_notice_(int32_t native, unsigned count, uint32_t a, uint32_t b) {
-    uint32_t args[5];
-    args[0] = DERRNO_UNSIGNED_ARGS_(count);
-    args[1] = a;
-    args[2] = b;
-    args[3] = args[4] = 0;
-    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, native), args, 0);
+// Logs a code of the boot domain without arguments or a call site.
+static inline void derrno_log_notice_(int32_t native) {
+    static const uint32_t no_args[5] = {DERRNO_UNSIGNED_ARGS_(0), 0, 0, 0, 0};
+    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, native), no_args, 0);
 }
 
 static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id) {
@@ -332,16 +352,16 @@ static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8
     for (i = 0; build_id && i < 4; i++) image |= DERRNO_CAST(uint32_t, build_id[i]) << 8 * i;
     state = derrno_log_lock_();
     derrno_log_firmware_[0] = version;
-    derrno_log_firmware_[1] = derrno_journal[DERRNO_JOURNAL_IMAGE_] = image;
+    derrno_log_firmware_[1] = image;
     boot = derrno_journal[DERRNO_JOURNAL_BOOT_];
     derrno_log_unlock_(state);
-    derrno_log_notice_(reason, 2, version, image);
-    if (boot == 1 && (keeps_ram >> reason & 1) != 0)
-        derrno_log_notice_(DERRNO_BOOT_JOURNAL_LOST, 0, 0, 0);
+    derrno_log_notice_(reason);
+    if (boot == 1 && (keeps_ram >> reason & 1) != 0) derrno_log_notice_(DERRNO_BOOT_JOURNAL_LOST);
 }
 
 static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
-    derrno_log_notice_(DERRNO_BOOT_WALL_CLOCK, 1, unix_seconds, 0);
+    const uint32_t args[] = {DERRNO_UNSIGNED_ARGS_(1), unix_seconds, 0, 0, 0};
+    derrno_log_date_(args);
 }
 
 // Logs a crash. `what` is the line, the status or the task, and `origin` is the file name or the
@@ -374,10 +394,10 @@ static inline void derrno_log_watchdog(uint32_t pc, uint32_t task) {
 static inline bool derrno_log_peek(struct derrno_frame *frame) {
     struct derrno_record_ record;
     const uint32_t state = derrno_log_lock_();
-    const bool found = derrno_journal_peek_(derrno_journal, derrno_log_slots_, &record);
+    const bool found = derrno_journal_peek(derrno_journal, derrno_log_slots_, &record);
     derrno_log_unlock_(state);
     frame->size = 0;
-    if (found) derrno_log_encode_(frame, &record);
+    if (found) derrno_log_encode(frame, &record);
     return found;
 }
 
@@ -404,13 +424,7 @@ static inline const char *derrno_log_text(const struct derrno_frame *frame,
 static inline void derrno_log_confirm(const struct derrno_frame *frame) {
     const uint32_t state = derrno_log_lock_();
     if (frame->size != 0)
-        derrno_journal_confirm_(derrno_journal, derrno_log_slots_, frame->sequence_);
-    derrno_log_unlock_(state);
-}
-
-static inline void derrno_log_continue(const struct derrno_bookmark *bookmark) {
-    const uint32_t state = derrno_log_lock_();
-    derrno_journal_continue_(derrno_journal, derrno_log_slots_, bookmark);
+        derrno_journal_confirm(derrno_journal, derrno_log_slots_, frame->sequence_);
     derrno_log_unlock_(state);
 }
 

@@ -16,11 +16,15 @@
 // The store is never full. When it runs out of space, it merges repeats as the journal does, and
 // keeps as many distinct records as fit in a quarter of its size, up to 4 KiB. A record takes 64 to
 // 128 bytes. Beyond that, the least severe records are dropped and counted, except that fatal
-// records can claim only half of the space.
+// records can claim only half of the space. A date is kept for as long as a record of its boot is.
+//
+// The store steps over cells that do not retain a write, and logs boot:FLASH_DEFECT the first time.
+// If reading a cell resets the device twice in a row, as a torn word can on flash with ECC, the
+// store ignores the rest of that half until it has erased it.
 //
 // Call these functions from one task, and do not also call derrno_log_confirm(). No pointer may be
 // NULL. The functions are defined in this header, so each source file that calls them gets its own
-// copy. derrno's firmware guide gives the wear, the stack usage, and advice for flash with ECC.
+// copy. derrno's firmware guide gives the wear and the stack usage.
 #ifndef DERRNO_STORE_H
 #define DERRNO_STORE_H
 
@@ -54,19 +58,24 @@ enum {
     DERRNO_STORE_FLASH = -1,
     // The region's `size` or `page_size` is invalid.
     DERRNO_STORE_INVALID_RANGE = -2,
-    // The flash did not retain what was written. If this persists, it is protected or worn out.
+    // The flash did not retain what was written, even at other positions. If this persists, it is
+    // protected or worn out.
     DERRNO_STORE_VERIFY = -3,
     // derrno_store_open() has not succeeded.
-    DERRNO_STORE_NOT_OPEN = -4
+    DERRNO_STORE_NOT_OPEN = -4,
+    // Reading the flash has reset the device again and again, even after an erase. The store does
+    // not open until the power has been cycled.
+    DERRNO_STORE_UNREADABLE = -5
 };
 
 // What the newest entry says about the store. Positions are cells from the start of the region.
 struct derrno_store_state_ {
     uint32_t generation;
     uint32_t head; // the records before this position have been confirmed
-    uint32_t end;  // the position after the newest entry, or 0 if there is none
+    uint32_t end;  // the position after the newest entry and any failed writes, or else 0
     uint32_t room; // the number of cells after `end` that may be written
     uint32_t next_sequence, boot;
+    uint32_t reported; // DERRNO_DEFECT_IS_REPORTED_ or 0
 };
 
 // A queue of records in flash. The fields are private.
@@ -74,6 +83,7 @@ struct derrno_store {
     const struct derrno_flash *flash_;
     struct derrno_store_state_ state_;
     uint32_t bank_cells_; // 0 if the store is not open
+    uint32_t defects_;    // the number of writes that have failed during the current call
     uint32_t entry_[32];  // the entry that was read last, or that is about to be written
 };
 
@@ -102,12 +112,12 @@ static inline int derrno_store_confirm(struct derrno_store *store,
 
 #define DERRNO_CELL_ 32u
 #define DERRNO_CELL_WORDS_ 8u
-#define DERRNO_ENTRY_MAGIC_ 0x9a6e6400u
-#define DERRNO_ENTRY_MULTIPLIER_ 0x9e3779b1u
+#define DERRNO_ENTRY_FORMAT_ UINT32_C(1) // the version of the layout
 #define DERRNO_ENTRY_NO_HEAD_ 0xffffu
 #define DERRNO_STORE_MIN_SIZE_ 0x800u
 #define DERRNO_STORE_MAX_SIZE_ 0x100000u
 #define DERRNO_STORE_MAX_BUDGET_ 128u
+#define DERRNO_STORE_MAX_DEFECTS_ 8u // the number of failed writes that one call steps over
 
 // The lengths of entries, in cells.
 enum { DERRNO_MARK_CELLS_ = 1, DERRNO_MIN_RECORD_CELLS_ = 2, DERRNO_MAX_CELLS_ = 4 };
@@ -115,7 +125,7 @@ enum { DERRNO_MARK_CELLS_ = 1, DERRNO_MIN_RECORD_CELLS_ = 2, DERRNO_MAX_CELLS_ =
 // Word offsets in an entry.
 enum {
     DERRNO_ENTRY_CHECK_,
-    DERRNO_ENTRY_TAG_,
+    DERRNO_ENTRY_SHAPE_,
     DERRNO_ENTRY_GENERATION_,
     DERRNO_ENTRY_HEAD_AND_BOOT_,
     DERRNO_ENTRY_SEQUENCE_,
@@ -124,29 +134,32 @@ enum {
     DERRNO_ENTRY_LAST_TIME_,
     DERRNO_ENTRY_BOOTS_,
     DERRNO_ENTRY_TIME_,
-    DERRNO_ENTRY_SHAPE_,
     DERRNO_ENTRY_PLACE_,
     DERRNO_ENTRY_NATIVE_,
     DERRNO_ENTRY_SITE_,
-    DERRNO_ENTRY_ARGS_,
-    DERRNO_ENTRY_VERSION_ = DERRNO_ENTRY_ARGS_ + 4,
+    DERRNO_ENTRY_VERSION_,
     DERRNO_ENTRY_IMAGE_,
-    DERRNO_ENTRY_BACKTRACE_,
-    DERRNO_ENTRY_WORDS_ = DERRNO_ENTRY_BACKTRACE_ + DERRNO_MAX_BACKTRACE
+    DERRNO_ENTRY_ARGS_,
+    DERRNO_ENTRY_BACKTRACE_ = DERRNO_ENTRY_ARGS_ + 4,
+    DERRNO_ENTRY_WORDS_ = DERRNO_MAX_CELLS_ * DERRNO_CELL_WORDS_
 };
 
-// The positions of the four-bit fields in an entry's shape. The rest of that word is a hash of the
-// firmware, which keeps the records of different images apart.
+// The positions of the four-bit fields in an entry's shape, and of its top byte.
 enum {
-    DERRNO_SHIFT_ARGS_ = 0,
-    DERRNO_SHIFT_SEVERITY_ = 4,
-    DERRNO_SHIFT_SIGNED_ = 8,
-    DERRNO_SHIFT_VARIED_ = 12,
-    DERRNO_SHIFT_BACKTRACE_ = 16,
-    DERRNO_SHIFT_FIRMWARE_ = 20
+    DERRNO_SHIFT_CELLS_ = 0,
+    DERRNO_SHIFT_ARGS_ = 4,
+    DERRNO_SHIFT_LEVEL_ = 8,
+    DERRNO_SHIFT_SIGNED_ = 12,
+    DERRNO_SHIFT_VARIED_ = 16,
+    DERRNO_SHIFT_BACKTRACE_ = 20,
+    DERRNO_SHIFT_FORMAT_ = 24
 };
+
+// The bit above the level, which is set once boot:FLASH_DEFECT has been saved.
+#define DERRNO_DEFECT_IS_REPORTED_ 0x800u
 
 #define DERRNO_SHAPE_OF_(entry, shift) ((entry)[DERRNO_ENTRY_SHAPE_] >> (shift) & 15u)
+#define DERRNO_LEVEL_OF_(entry) ((entry)[DERRNO_ENTRY_SHAPE_] >> DERRNO_SHIFT_LEVEL_ & 7u)
 #define DERRNO_HEAD_OF_(entry) ((entry)[DERRNO_ENTRY_HEAD_AND_BOOT_] & 0xffffu)
 #define DERRNO_SPAN_OF_(entry) ((entry)[DERRNO_ENTRY_DROPPED_] + (entry)[DERRNO_ENTRY_COUNT_])
 
@@ -164,22 +177,19 @@ static inline uint32_t derrno_entry_crc_(uint32_t crc, const uint32_t *word, con
 
 // Returns the length that the first cell states, or 0 if that cell does not start an entry.
 static inline uint32_t derrno_entry_cells_(const uint32_t *entry) {
-    const uint32_t cells = entry[DERRNO_ENTRY_TAG_] ^ DERRNO_ENTRY_MAGIC_;
+    const uint32_t cells = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_CELLS_);
     return cells <= DERRNO_MAX_CELLS_ ? cells : 0;
 }
 
 static inline uint32_t derrno_entry_check_(const uint32_t *entry) {
-    return derrno_entry_crc_(0, entry + DERRNO_ENTRY_TAG_,
+    return derrno_entry_crc_(0, entry + DERRNO_ENTRY_SHAPE_,
                              entry + derrno_entry_cells_(entry) * DERRNO_CELL_WORDS_);
 }
 
 // Returns a hash of the fields that a repeat has in common with the first event.
 static inline uint32_t derrno_entry_cause_(const uint32_t *entry) {
     const unsigned args = entry[DERRNO_ENTRY_PLACE_] == DERRNO_DOMAIN_BOOT ? 2 : 0;
-    const uint32_t firmware = entry[DERRNO_ENTRY_SHAPE_] >> DERRNO_SHIFT_FIRMWARE_;
-    const uint32_t crc =
-        derrno_entry_crc_(firmware, entry + DERRNO_ENTRY_PLACE_, entry + DERRNO_ENTRY_ARGS_ + args);
-    return derrno_entry_crc_(crc, entry + DERRNO_ENTRY_VERSION_, entry + DERRNO_ENTRY_BACKTRACE_);
+    return derrno_entry_crc_(0, entry + DERRNO_ENTRY_PLACE_, entry + DERRNO_ENTRY_ARGS_ + args);
 }
 
 // Returns whether the first cell is erased. Some chips, such as the STM32L0, erase to zeros.
@@ -217,11 +227,10 @@ static inline void derrno_entry_merge_(uint32_t *entry, const uint32_t *later) {
 static inline bool derrno_entry_from_journal_(uint32_t *entry, uint32_t *boot) {
     struct derrno_record_ record;
     const uint32_t lock = derrno_log_lock_();
-    const bool found = derrno_journal_peek_(derrno_journal, derrno_log_slots_, &record);
-    uint32_t words, firmware;
+    const bool found = derrno_journal_peek(derrno_journal, derrno_log_slots_, &record);
+    uint32_t last, shape;
     derrno_log_unlock_(lock);
     if (!found) return false;
-    firmware = (record.version ^ record.image) * DERRNO_ENTRY_MULTIPLIER_ >> DERRNO_SHIFT_FIRMWARE_;
     *boot = record.current_boot;
     derrno_entry_clear_(entry);
     entry[DERRNO_ENTRY_SEQUENCE_] = record.sequence;
@@ -230,36 +239,38 @@ static inline bool derrno_entry_from_journal_(uint32_t *entry, uint32_t *boot) {
     entry[DERRNO_ENTRY_LAST_TIME_] = record.last_time;
     entry[DERRNO_ENTRY_BOOTS_] = record.boot | record.last_boot << 16;
     entry[DERRNO_ENTRY_TIME_] = record.time;
-    entry[DERRNO_ENTRY_SHAPE_] =
-        record.args[0] << DERRNO_SHIFT_ARGS_ | record.severity << DERRNO_SHIFT_SEVERITY_ |
-        record.signs << DERRNO_SHIFT_SIGNED_ | record.varied << DERRNO_SHIFT_VARIED_ |
-        record.backtrace_length << DERRNO_SHIFT_BACKTRACE_ | firmware << DERRNO_SHIFT_FIRMWARE_;
-    entry[DERRNO_ENTRY_PLACE_] = record.code.table_domain |
-                                 DERRNO_CAST(uint32_t, record.code.context) << 8 |
-                                 DERRNO_CAST(uint32_t, record.code.facts) << 16;
-    entry[DERRNO_ENTRY_NATIVE_] = DERRNO_CAST(uint32_t, record.code.native);
+    entry[DERRNO_ENTRY_PLACE_] = record.status.table_domain |
+                                 DERRNO_CAST(uint32_t, record.status.context) << 8 |
+                                 DERRNO_CAST(uint32_t, record.status.facts) << 16;
+    entry[DERRNO_ENTRY_NATIVE_] = DERRNO_CAST(uint32_t, record.status.native);
     entry[DERRNO_ENTRY_SITE_] = record.site;
+    entry[DERRNO_ENTRY_VERSION_] = record.version;
+    entry[DERRNO_ENTRY_IMAGE_] = record.image;
     derrno_entry_copy_(entry + DERRNO_ENTRY_ARGS_, record.args + 1, record.args[0]);
-    words = DERRNO_ENTRY_ARGS_ + record.args[0];
-    if (record.severity == DERRNO_SEVERITY_FATAL) {
-        entry[DERRNO_ENTRY_VERSION_] = record.version;
-        entry[DERRNO_ENTRY_IMAGE_] = record.image;
-        derrno_entry_copy_(entry + DERRNO_ENTRY_BACKTRACE_, record.backtrace,
-                           record.backtrace_length);
-        words = DERRNO_ENTRY_BACKTRACE_ + record.backtrace_length;
+    derrno_entry_copy_(entry + DERRNO_ENTRY_BACKTRACE_, record.backtrace, record.backtrace_length);
+    last = record.backtrace_length != 0 ? DERRNO_ENTRY_BACKTRACE_ + record.backtrace_length - 1
+                                        : DERRNO_ENTRY_ARGS_ + record.args[0] - 1;
+    shape = DERRNO_ENTRY_FORMAT_ << DERRNO_SHIFT_FORMAT_ | (last / DERRNO_CELL_WORDS_ + 1) |
+            record.args[0] << DERRNO_SHIFT_ARGS_ | record.signs << DERRNO_SHIFT_SIGNED_ |
+            record.varied << DERRNO_SHIFT_VARIED_ |
+            record.backtrace_length << DERRNO_SHIFT_BACKTRACE_;
+    if (entry[DERRNO_ENTRY_PLACE_] == DERRNO_DOMAIN_BOOT) {
+        // The journal does not know whether a stored record depends on a date.
+        if (record.status.native == DERRNO_BOOT_WALL_CLOCK) record.level = DERRNO_LEVEL_DATE_;
+        if (record.status.native == DERRNO_BOOT_FLASH_DEFECT) shape |= DERRNO_DEFECT_IS_REPORTED_;
     }
-    entry[DERRNO_ENTRY_TAG_] = DERRNO_ENTRY_MAGIC_ | ((words - 1) / DERRNO_CELL_WORDS_ + 1);
+    entry[DERRNO_ENTRY_SHAPE_] = shape | record.level << DERRNO_SHIFT_LEVEL_;
     return true;
 }
 
 static inline void derrno_entry_to_record_(const uint32_t *entry, struct derrno_record_ *record) {
     const uint32_t args = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_ARGS_);
     const uint32_t addresses = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_BACKTRACE_);
-    record->code.table_domain = DERRNO_CAST(uint8_t, entry[DERRNO_ENTRY_PLACE_]);
-    record->code.context = DERRNO_CAST(uint8_t, entry[DERRNO_ENTRY_PLACE_] >> 8);
-    record->code.facts = DERRNO_CAST(uint16_t, entry[DERRNO_ENTRY_PLACE_] >> 16);
-    record->code.native = DERRNO_CAST(int32_t, entry[DERRNO_ENTRY_NATIVE_]);
-    record->severity = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_SEVERITY_);
+    record->status.table_domain = DERRNO_CAST(uint8_t, entry[DERRNO_ENTRY_PLACE_]);
+    record->status.context = DERRNO_CAST(uint8_t, entry[DERRNO_ENTRY_PLACE_] >> 8);
+    record->status.facts = DERRNO_CAST(uint16_t, entry[DERRNO_ENTRY_PLACE_] >> 16);
+    record->status.native = DERRNO_CAST(int32_t, entry[DERRNO_ENTRY_NATIVE_]);
+    record->level = DERRNO_LEVEL_OF_(entry);
     record->time = entry[DERRNO_ENTRY_TIME_];
     record->site = entry[DERRNO_ENTRY_SITE_];
     record->sequence = entry[DERRNO_ENTRY_SEQUENCE_];
@@ -272,12 +283,70 @@ static inline void derrno_entry_to_record_(const uint32_t *entry, struct derrno_
     derrno_entry_copy_(record->args + 1, entry + DERRNO_ENTRY_ARGS_, 4);
     record->signs = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_SIGNED_);
     record->varied = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_VARIED_);
-    record->has_firmware = record->severity == DERRNO_SEVERITY_FATAL;
     record->version = entry[DERRNO_ENTRY_VERSION_];
     record->image = entry[DERRNO_ENTRY_IMAGE_];
     record->backtrace_length = addresses <= DERRNO_MAX_BACKTRACE ? addresses : 0;
     derrno_entry_copy_(record->backtrace, entry + DERRNO_ENTRY_BACKTRACE_, DERRNO_MAX_BACKTRACE);
-    record->current_boot = entry[DERRNO_ENTRY_HEAD_AND_BOOT_] >> 16;
+}
+
+// The words of the read guard, which remembers across resets which part of the store faults when it
+// is read. They are in the journal's memory, but only the store uses them, so they need no lock.
+enum {
+    DERRNO_GUARD_READING_, // the cell that is being read, XORed with the tag
+    DERRNO_GUARD_SUSPECT_, // that word at the last reset, until the cell has been read
+    DERRNO_GUARD_LIMITS_,  // 16 bits for each bank: the number of cells at its end to skip
+    DERRNO_GUARD_FAULTS_,
+    DERRNO_GUARD_CHECK_
+};
+#define DERRNO_GUARD_TAG_ 0xecc05afeu
+#define DERRNO_GUARD_MAX_FAULTS_ 8u
+
+// Keeps an inlined driver's loads between the stores to the guard.
+#ifdef __GNUC__
+#define DERRNO_BARRIER_() __asm__ volatile("" : : : "memory")
+#else
+#define DERRNO_BARRIER_() (void)0
+#endif
+
+static inline volatile uint32_t *derrno_guard_(void) {
+    return derrno_journal + DERRNO_JOURNAL_GUARD_;
+}
+
+// Returns the limits or the number of faults.
+static inline uint32_t derrno_guard_get_(unsigned word) {
+    const volatile uint32_t *const guard = derrno_guard_();
+    const uint32_t check = guard[DERRNO_GUARD_LIMITS_] ^ guard[DERRNO_GUARD_FAULTS_];
+    return guard[DERRNO_GUARD_CHECK_] == (check ^ DERRNO_GUARD_TAG_) ? guard[word] : 0;
+}
+
+// Counts a fault and skips its bank from `cell` on, or else allows that whole bank to be read.
+static inline void derrno_guard_set_(uint32_t cell, uint32_t bank_cells, bool is_fault) {
+    volatile uint32_t *const guard = derrno_guard_();
+    const uint32_t faults = derrno_guard_get_(DERRNO_GUARD_FAULTS_) + is_fault;
+    const unsigned shift = cell < bank_cells ? 0 : 16;
+    uint32_t limits = derrno_guard_get_(DERRNO_GUARD_LIMITS_) & ~(UINT32_C(0xffff) << shift);
+    if (is_fault) limits |= ((cell < bank_cells ? bank_cells : 2 * bank_cells) - cell) << shift;
+    guard[DERRNO_GUARD_LIMITS_] = limits;
+    guard[DERRNO_GUARD_FAULTS_] = faults;
+    guard[DERRNO_GUARD_CHECK_] = limits ^ faults ^ DERRNO_GUARD_TAG_;
+}
+
+// Reads a cell. Returns 1, 0 if it is outside the store or must not be read, or an error.
+static inline int derrno_store_read_cell_(const struct derrno_store *store, uint32_t cell,
+                                          uint32_t *words) {
+    volatile uint32_t *const guard = derrno_guard_();
+    const uint32_t limits = derrno_guard_get_(DERRNO_GUARD_LIMITS_), bank = store->bank_cells_;
+    int rc;
+    if (cell < bank ? cell + (limits & 0xffffu) >= bank : cell + (limits >> 16) >= 2 * bank)
+        return 0;
+    guard[DERRNO_GUARD_READING_] = cell ^ DERRNO_GUARD_TAG_;
+    DERRNO_BARRIER_();
+    rc = store->flash_->read(store->flash_->context, cell * DERRNO_CELL_, words, DERRNO_CELL_);
+    DERRNO_BARRIER_();
+    guard[DERRNO_GUARD_READING_] = 0;
+    if (guard[DERRNO_GUARD_SUSPECT_] == (cell ^ DERRNO_GUARD_TAG_))
+        guard[DERRNO_GUARD_SUSPECT_] = 0;
+    return rc == 0 ? 1 : DERRNO_STORE_FLASH;
 }
 
 // Reads the entry at `*at`, and advances past it, or by one cell if it is not intact. Returns its
@@ -287,12 +356,12 @@ static inline int derrno_store_read_(struct derrno_store *store, uint32_t *at) {
     const uint32_t start = (*at)++;
     derrno_entry_clear_(entry);
     do {
-        if (start + cells >= 2 * store->bank_cells_) return 0;
-        if (store->flash_->read(store->flash_->context, (start + cells) * DERRNO_CELL_,
-                                entry + cells * DERRNO_CELL_WORDS_, DERRNO_CELL_) != 0)
-            return DERRNO_STORE_FLASH;
+        const int rc = derrno_store_read_cell_(store, start + cells,
+                                               entry + cells * DERRNO_CELL_WORDS_);
+        if (rc <= 0) return rc;
     } while (++cells < derrno_entry_cells_(entry));
-    if (derrno_entry_cells_(entry) == 0 || entry[DERRNO_ENTRY_CHECK_] != derrno_entry_check_(entry))
+    if (entry[DERRNO_ENTRY_SHAPE_] >> DERRNO_SHIFT_FORMAT_ != DERRNO_ENTRY_FORMAT_ ||
+        derrno_entry_cells_(entry) == 0 || entry[DERRNO_ENTRY_CHECK_] != derrno_entry_check_(entry))
         return 0;
     *at = start + cells;
     return DERRNO_CAST(int, cells);
@@ -322,37 +391,54 @@ static inline void derrno_store_adopt_(const struct derrno_store *store, uint32_
     state->room = bank + store->bank_cells_ - end;
     state->next_sequence = entry[DERRNO_ENTRY_SEQUENCE_] + DERRNO_SPAN_OF_(entry);
     state->boot = entry[DERRNO_ENTRY_HEAD_AND_BOOT_] >> 16;
+    state->reported = entry[DERRNO_ENTRY_SHAPE_] & DERRNO_DEFECT_IS_REPORTED_;
 }
 
-// Completes the current entry, writes it and reads it back.
+// Completes the current entry, writes it and reads it back. Returns 1, an error, or 0 if the cells
+// are defective, in which case the caller tries again after them.
 static inline int derrno_store_write_(struct derrno_store *store, uint32_t at, uint32_t generation,
                                       uint32_t head, uint32_t boot) {
+    struct derrno_store_state_ *const state = &store->state_;
     uint32_t *const entry = store->entry_, check;
-    int cells;
+    const uint32_t cells = derrno_entry_cells_(entry), room = state->room;
+    bool has_failed;
+    int rc;
+    entry[DERRNO_ENTRY_SHAPE_] |= state->reported;
     entry[DERRNO_ENTRY_GENERATION_] = generation;
     entry[DERRNO_ENTRY_HEAD_AND_BOOT_] = head | boot << 16;
     entry[DERRNO_ENTRY_CHECK_] = check = derrno_entry_check_(entry);
-    store->state_.room = 0; // if this write fails, the next one starts with a compaction
-    if (store->flash_->write(store->flash_->context, at * DERRNO_CELL_, entry,
-                             derrno_entry_cells_(entry) * DERRNO_CELL_) != 0)
-        return DERRNO_STORE_FLASH;
-    if ((cells = derrno_store_read_(store, &at)) < 0) return cells;
-    if (cells == 0 || entry[DERRNO_ENTRY_CHECK_] != check) return DERRNO_STORE_VERIFY;
-    if (head != DERRNO_ENTRY_NO_HEAD_) derrno_store_adopt_(store, at, &store->state_);
+    state->room = 0; // if this call fails, the next write starts with a compaction
+    // Some drivers report a defective cell as an error, and some do not notice it.
+    has_failed = store->flash_->write(store->flash_->context, at * DERRNO_CELL_, entry,
+                                      cells * DERRNO_CELL_) != 0;
+    if ((rc = derrno_store_read_(store, &at)) < 0) return rc;
+    if (rc != 0 && entry[DERRNO_ENTRY_CHECK_] == check) {
+        if (has_failed) return DERRNO_STORE_FLASH;
+        if (head != DERRNO_ENTRY_NO_HEAD_) derrno_store_adopt_(store, at, state);
+        return 1;
+    }
+    if (store->defects_++ >= DERRNO_STORE_MAX_DEFECTS_)
+        return has_failed ? DERRNO_STORE_FLASH : DERRNO_STORE_VERIFY;
+    // A compaction has no room in the active bank, and keeps its own position.
+    if (room >= cells) {
+        state->end += cells;
+        state->room = room - cells;
+    }
+    if (!state->reported) derrno_log_notice_(DERRNO_BOOT_FLASH_DEFECT);
     return 0;
 }
 
-static inline int derrno_store_mark_(struct derrno_store *store, uint32_t at, uint32_t generation,
-                                     uint32_t head) {
-    derrno_entry_clear_(store->entry_);
-    store->entry_[DERRNO_ENTRY_TAG_] = DERRNO_ENTRY_MAGIC_ | DERRNO_MARK_CELLS_;
-    store->entry_[DERRNO_ENTRY_SEQUENCE_] = store->state_.next_sequence;
-    return derrno_store_write_(store, at, generation, head, store->state_.boot);
+// Makes the current entry a mark.
+static inline void derrno_store_mark_(struct derrno_store *store) {
+    uint32_t *const entry = store->entry_;
+    derrno_entry_clear_(entry);
+    entry[DERRNO_ENTRY_SHAPE_] = DERRNO_ENTRY_FORMAT_ << DERRNO_SHIFT_FORMAT_ | DERRNO_MARK_CELLS_;
+    entry[DERRNO_ENTRY_SEQUENCE_] = store->state_.next_sequence;
 }
 
 // Reads the state from the newest entry.
 static inline int derrno_store_load_(struct derrno_store *store) {
-    struct derrno_store_state_ state = {0, 0, 0, 0, 0, 0};
+    struct derrno_store_state_ state = {0, 0, 0, 0, 0, 0, 0};
     uint32_t at = 0;
     while (at < 2 * store->bank_cells_) {
         const bool must_be_blank = at < state.end + state.room;
@@ -364,6 +450,8 @@ static inline int derrno_store_load_(struct derrno_store *store) {
         else if (must_be_blank && !derrno_entry_is_blank_(store->entry_))
             state.room = 0;
     }
+    // A compaction leaves a bank with unreadable cells, or erases it.
+    if (derrno_guard_get_(DERRNO_GUARD_LIMITS_) != 0) state.room = 0;
     store->state_ = state;
     return 0;
 }
@@ -371,8 +459,39 @@ static inline int derrno_store_load_(struct derrno_store *store) {
 // The records that a compaction merges into one. `first` and `last` are their positions.
 struct derrno_cause_ {
     uint32_t hash;
-    uint16_t first, last, severity, cells;
+    uint16_t first, last, boot;
+    uint8_t level, cells;
 };
+
+static inline bool derrno_cause_depends_(const struct derrno_cause_ *cause,
+                                         const struct derrno_cause_ *date) {
+    return cause->level != DERRNO_LEVEL_DATE_ && cause->boot == date->boot;
+}
+
+// Returns the index of the cause to evict.
+static inline uint32_t derrno_store_victim_(const struct derrno_cause_ *causes, uint32_t count,
+                                            bool evicts_fatal) {
+    uint32_t victim = 0, lowest = UINT32_MAX, i;
+    bool is_newest_date = true;
+    for (i = 0; i < count; i++) {
+        const struct derrno_cause_ *const cause = &causes[i];
+        uint32_t rank = cause->level;
+        if (rank == DERRNO_LEVEL_DATE_) {
+            // Records that are not yet saved may depend on the newest date, and those that are not
+            // yet added on the oldest.
+            if (!is_newest_date && i + 1 < count && !derrno_cause_depends_(cause + 1, cause) &&
+                !derrno_cause_depends_(cause - 1, cause))
+                rank = DERRNO_LEVEL_INFO_;
+            is_newest_date = false;
+        }
+        if (!evicts_fatal || !DERRNO_IS_FATAL_(rank)) rank += DERRNO_LEVEL_DATE_;
+        if ((rank << 16 | cause->last) < lowest) {
+            victim = i;
+            lowest = rank << 16 | cause->last;
+        }
+    }
+    return victim;
+}
 
 // Adds the record at `at` to the causes to keep, which are in reverse order of their first records,
 // and returns their new number. The very first record is neither merged nor evicted, because it may
@@ -386,30 +505,24 @@ static inline uint32_t derrno_store_plan_(const struct derrno_store *store, uint
     uint32_t victim = 0, i;
     added->hash = derrno_entry_cause_(entry);
     added->first = added->last = DERRNO_CAST(uint16_t, at);
-    added->severity = DERRNO_CAST(uint16_t, DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_SEVERITY_));
-    added->cells = DERRNO_CAST(uint16_t, derrno_entry_cells_(entry));
+    added->boot = DERRNO_CAST(uint16_t, entry[DERRNO_ENTRY_BOOTS_]);
+    added->level = DERRNO_CAST(uint8_t, DERRNO_LEVEL_OF_(entry));
+    added->cells = DERRNO_CAST(uint8_t, derrno_entry_cells_(entry));
     if (is_first) return count;
     while (causes[victim].hash != added->hash) victim++;
     added->last = causes[victim].last;
     if (&causes[victim] == added) victim = count; // there is no later repeat to replace
     for (;;) {
-        uint32_t total = 0, fatal = 0, lowest = UINT32_MAX;
+        uint32_t total = 0, fatal = 0;
         if (victim < count) count--;
         for (i = 0; i < count; i++) {
             if (i >= victim) causes[i] = causes[i + 1];
             total += causes[i].cells;
-            if (causes[i].severity == DERRNO_SEVERITY_FATAL) fatal += causes[i].cells;
+            if (DERRNO_IS_FATAL_(causes[i].level)) fatal += causes[i].cells;
         }
         if (total <= budget) return count;
         // A crash loop with ever-changing addresses must not displace everything else.
-        for (i = 0; i < count; i++) {
-            const uint32_t value = DERRNO_CAST(uint32_t, causes[i].severity) << 16 | causes[i].last;
-            const bool is_fatal = causes[i].severity == DERRNO_SEVERITY_FATAL;
-            if (is_fatal == (fatal > budget / 2) && value < lowest) {
-                victim = i;
-                lowest = value;
-            }
-        }
+        victim = derrno_store_victim_(causes, count, fatal > budget / 2);
     }
 }
 
@@ -441,6 +554,7 @@ static inline int derrno_store_compact_(struct derrno_store *store) {
     bank = state->end != 0 && state->end <= store->bank_cells_ ? store->bank_cells_ : 0;
     for (i = 0; i < flash->size / 2; i += flash->page_size)
         if (flash->erase(flash->context, bank * DERRNO_CELL_ + i) != 0) return DERRNO_STORE_FLASH;
+    derrno_guard_set_(bank, store->bank_cells_, false);
 
     at = state->head;
     if ((rc = derrno_store_next_(store, &at, state->end)) < 0) return rc;
@@ -455,38 +569,57 @@ static inline int derrno_store_compact_(struct derrno_store *store) {
         count = derrno_store_plan_(store, i, i == first, causes, count);
     }
 
-    for (at = bank; count-- != 0; at += causes[count].cells) {
-        if ((rc = derrno_store_merge_(store, &causes[count])) < 0) return rc;
-        // The last record reports the evicted events as dropped.
-        if (count == 0) entry[DERRNO_ENTRY_DROPPED_] = events - entry[DERRNO_ENTRY_COUNT_];
-        entry[DERRNO_ENTRY_SEQUENCE_] = sequence;
+    for (at = bank;; at += i) {
+        if (count == 0) {
+            derrno_store_mark_(store);
+        } else {
+            if ((rc = derrno_store_merge_(store, &causes[count - 1])) < 0) return rc;
+            // The last record reports the evicted events as dropped.
+            if (count == 1) entry[DERRNO_ENTRY_DROPPED_] = events - entry[DERRNO_ENTRY_COUNT_];
+            entry[DERRNO_ENTRY_SEQUENCE_] = sequence;
+        }
+        i = derrno_entry_cells_(entry);
+        // Defects may have used up the room for the write that follows the compaction.
+        if (at + i + DERRNO_MAX_CELLS_ > bank + store->bank_cells_) return DERRNO_STORE_VERIFY;
+        rc = derrno_store_write_(store, at, state->generation + 1,
+                                 count == 0 ? bank : DERRNO_ENTRY_NO_HEAD_, state->boot);
+        if (rc < 0) return rc;
+        if (rc == 0) continue;
+        if (count-- == 0) return 0;
         sequence += DERRNO_SPAN_OF_(entry);
         events -= DERRNO_SPAN_OF_(entry);
-        rc = derrno_store_write_(store, at, state->generation + 1, DERRNO_ENTRY_NO_HEAD_,
-                                 state->boot);
-        if (rc < 0) return rc;
     }
-    return derrno_store_mark_(store, at, state->generation + 1, bank);
 }
 
 static inline int derrno_store_open(struct derrno_store *store, const struct derrno_flash *flash) {
     const uint32_t size = flash->size, page = flash->page_size;
-    struct derrno_bookmark bookmark;
-    unsigned i;
+    volatile uint32_t *const guard = derrno_guard_();
+    const uint32_t reading = guard[DERRNO_GUARD_READING_], bank_cells = size / (2 * DERRNO_CELL_);
+    uint32_t lock;
     store->flash_ = flash;
     store->bank_cells_ = 0;
     if (size < DERRNO_STORE_MIN_SIZE_ || size > DERRNO_STORE_MAX_SIZE_ || page < DERRNO_CELL_ ||
         (page & (page - 1)) != 0 || (size & (2 * page - 1)) != 0)
         return DERRNO_STORE_INVALID_RANGE;
-    store->bank_cells_ = size / (2 * DERRNO_CELL_);
+    guard[DERRNO_GUARD_READING_] = 0;
+    if ((reading ^ DERRNO_GUARD_TAG_) < 2 * bank_cells) {
+        // The last reset interrupted a read. Once can be a coincidence.
+        if (reading == guard[DERRNO_GUARD_SUSPECT_])
+            derrno_guard_set_(reading ^ DERRNO_GUARD_TAG_, bank_cells, true);
+        guard[DERRNO_GUARD_SUSPECT_] = reading;
+    }
+    // A fault that an erase does not cure must not cause a boot loop either.
+    if (derrno_guard_get_(DERRNO_GUARD_FAULTS_) >= DERRNO_GUARD_MAX_FAULTS_)
+        return DERRNO_STORE_UNREADABLE;
+    store->bank_cells_ = bank_cells;
     if (derrno_store_load_(store) < 0) {
         store->bank_cells_ = 0;
         return DERRNO_STORE_FLASH;
     }
-    for (i = 0; i < 2; i++) bookmark.bytes[i] = DERRNO_CAST(uint8_t, store->state_.boot >> 8 * i);
-    for (i = 0; i < 4; i++)
-        bookmark.bytes[2 + i] = DERRNO_CAST(uint8_t, store->state_.next_sequence >> 8 * i);
-    derrno_log_continue(&bookmark);
+    lock = derrno_log_lock_();
+    derrno_journal_continue(derrno_journal, derrno_log_slots_,
+                            DERRNO_CAST(uint16_t, store->state_.boot), store->state_.next_sequence);
+    derrno_log_unlock_(lock);
     return 0;
 }
 
@@ -494,26 +627,26 @@ static inline int derrno_store_save(struct derrno_store *store) {
     const struct derrno_store_state_ *const state = &store->state_;
     uint32_t *const entry = store->entry_, boot;
     size_t saved = 0;
-    int rc = store->bank_cells_ == 0 ? DERRNO_STORE_NOT_OPEN : 0;
+    if (store->bank_cells_ == 0) return DERRNO_STORE_NOT_OPEN;
+    store->defects_ = 0;
     // The limit covers every record that is currently in the journal. Without it, an error storm
     // could prevent the call from returning.
-    while (rc == 0 && saved <= derrno_log_slots_ && derrno_entry_from_journal_(entry, &boot)) {
-        if (state->room < DERRNO_MAX_CELLS_) {
+    while (saved <= derrno_log_slots_ && derrno_entry_from_journal_(entry, &boot)) {
+        int rc = 1; // after a reset between the write and the confirmation, it is already in flash
+        if (state->room < DERRNO_MAX_CELLS_)
             rc = derrno_store_compact_(store);
-            continue;
-        }
-        // After a reset between the next two steps, the record is already in flash.
-        if (entry[DERRNO_ENTRY_SEQUENCE_] + DERRNO_SPAN_OF_(entry) != state->next_sequence)
+        else if (entry[DERRNO_ENTRY_SEQUENCE_] + DERRNO_SPAN_OF_(entry) != state->next_sequence)
             rc = derrno_store_write_(store, state->end, state->generation, state->head, boot);
-        if (rc == 0) {
+        if (rc < 0) return rc;
+        if (rc > 0) {
             const uint32_t lock = derrno_log_lock_();
-            derrno_journal_confirm_(derrno_journal, derrno_log_slots_,
-                                    entry[DERRNO_ENTRY_SEQUENCE_]);
+            derrno_journal_confirm(derrno_journal, derrno_log_slots_,
+                                   entry[DERRNO_ENTRY_SEQUENCE_]);
             derrno_log_unlock_(lock);
             saved++;
         }
     }
-    return rc;
+    return 0;
 }
 
 static inline int derrno_store_peek(struct derrno_store *store, struct derrno_frame *frame) {
@@ -525,7 +658,7 @@ static inline int derrno_store_peek(struct derrno_store *store, struct derrno_fr
     at = store->state_.head;
     if ((rc = derrno_store_next_(store, &at, store->state_.end)) <= 0) return rc;
     derrno_entry_to_record_(store->entry_, &record);
-    derrno_log_encode_(frame, &record);
+    derrno_log_encode(frame, &record);
     return 1;
 }
 
@@ -536,11 +669,16 @@ static inline int derrno_store_confirm(struct derrno_store *store,
     int rc;
     if (store->bank_cells_ == 0) return DERRNO_STORE_NOT_OPEN;
     if (frame->size == 0) return 0;
-    if (state->room < DERRNO_MAX_CELLS_ && (rc = derrno_store_compact_(store)) < 0) return rc;
-    at = state->head;
-    if ((rc = derrno_store_next_(store, &at, state->end)) <= 0) return rc;
-    if (store->entry_[DERRNO_ENTRY_SEQUENCE_] != frame->sequence_) return 0;
-    return derrno_store_mark_(store, state->end, state->generation, at);
+    store->defects_ = 0;
+    do {
+        if (state->room < DERRNO_MAX_CELLS_ && (rc = derrno_store_compact_(store)) < 0) return rc;
+        at = state->head;
+        if ((rc = derrno_store_next_(store, &at, state->end)) <= 0) return rc;
+        if (store->entry_[DERRNO_ENTRY_SEQUENCE_] != frame->sequence_) return 0;
+        derrno_store_mark_(store);
+        rc = derrno_store_write_(store, state->end, state->generation, at, state->boot);
+    } while (rc == 0);
+    return rc < 0 ? rc : 0;
 }
 
 #ifdef __cplusplus

@@ -92,7 +92,9 @@ pub fn reports_every_crash(board: &Board) {
 
     // The build ID follows the four words of the note's header.
     let image = u32::from_le_bytes(elf.section(".note.gnu.build-id").as_chunks().0[4]);
-    assert_eq!(*records[3].args, [7, image]);
+    // The first records precede `log_boot`, so they have no version.
+    assert!(records.iter().all(|record| record.firmware.image == image));
+    assert_eq!(records[3].firmware.version, 7);
 
     let [_, line, file, len] = *records[4].args else {
         panic!("{:?}", records[4])

@@ -52,9 +52,13 @@ impl Random {
         if self.below(2) == 0 {
             record.dropped = self.number();
         }
+        if self.below(2) == 0 {
+            let (version, image) = (self.number(), self.number());
+            record.firmware = Firmware { version, image };
+        }
         if self.below(4) == 0 {
-            let (version, image, base) = (self.number(), self.number(), self.number());
-            record.firmware = Some(Firmware { version, image });
+            let base = self.number();
+            record.is_fatal = true;
             let addresses: Vec<_> = (0..self.below(15)).map(|_| base ^ self.number()).collect();
             record.backtrace = Backtrace::new(&addresses);
         }

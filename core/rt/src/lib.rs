@@ -60,10 +60,16 @@ unsafe extern "Rust" {
     #[link_name = "derrno_journal_is_not_declared"]
     pub safe fn log(place: u32, native: i32, site: u32, severity: u8, args: &[u32; 5]);
 
-    /// Repairs the application's journal, and logs a fatal code of the `boot` domain to it.
+    /// Repairs the application's journal, and logs a fatal code of the `boot` domain to it. Returns
+    /// a handle for `log_message`.
     // SAFETY: `derrno::journal!` defines this symbol as a safe function with the same signature.
     #[link_name = "derrno_journal_is_not_declared_for_crashes"]
-    pub safe fn log_crash(native: i32, site: u32, args: &[u32; 5], backtrace: &[u32]);
+    pub safe fn log_crash(native: i32, site: u32, args: &[u32; 5], backtrace: &[u32]) -> u32;
+
+    /// Attaches `text`, up to its first NUL, to a crash in the application's journal.
+    // SAFETY: `derrno::journal!` defines this symbol as a safe function with the same signature.
+    #[link_name = "derrno_journal_is_not_declared_for_messages"]
+    pub safe fn log_message(crash: u32, text: &[u8]);
 }
 
 /// Returns the address of an instruction in the caller, or 0 on processors other than 32-bit Arm

@@ -36,6 +36,8 @@ pub const STACK_OVERFLOW: Code = Code::new(DOMAIN, 20);
 pub const JOURNAL_LOST: Code = Code::new(DOMAIN, 21);
 /// `WALL_CLOCK`: the device recorded the date and time; no action is needed.
 pub const WALL_CLOCK: Code = Code::new(DOMAIN, 22);
+/// `FLASH_DEFECT`: the log's flash did not retain a write and the store skipped that spot; no record was lost but the chip may be wearing out.
+pub const FLASH_DEFECT: Code = Code::new(DOMAIN, 23);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::BOOT;
@@ -45,9 +47,9 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 23] = [
+static DENSE: [u32; 24] = [
     0x0, 0x0, 0x0, 0x0, 0x0, 0x7a822, 0x7a825, 0x7a825, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x7e825, 0x7e825, 0x7e825, 0x75221, 0x7e825, 0x7a825, 0x0, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x7e825, 0x7e825, 0x7e825, 0x75221, 0x7e825, 0x7a825, 0x0, 0x7a822, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -55,8 +57,8 @@ const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 22] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 8, 9, 10, 11, 12, 13, 14,
+static DENSE_ROWS: [u16; 23] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 8, 9, 10, 11, 12, 13, 14, 15,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -70,7 +72,7 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 15] = [
+static META: [Meta; 16] = [
     Meta::new(1, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(2, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3, 0x0, 0, 0, 65535, 0, 0),
@@ -86,8 +88,9 @@ static META: [Meta; 15] = [
     Meta::new(20, 0x7e825, 0, 0, 65535, 131, 0),
     Meta::new(21, 0x7a825, 0, 0, 65535, 131, 0),
     Meta::new(22, 0x0, 0, 0, 65535, 0, 0),
+    Meta::new(23, 0x7a822, 0, 0, 65535, 5, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 15] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 16] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 RESET_UNKNOWN\0\
@@ -105,9 +108,10 @@ DROPPED\0\
 STACK_OVERFLOW\0\
 JOURNAL_LOST\0\
 WALL_CLOCK\0\
+FLASH_DEFECT\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 16] = [
-    0, 14, 29, 39, 54, 65, 80, 95, 108, 114, 120, 129, 137, 152, 165, 176,
+static NAMES_AT: [u32; 17] = [
+    0, 14, 29, 39, 54, 65, 80, 95, 108, 114, 120, 129, 137, 152, 165, 176, 189,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 static TEXTS: Strings = Strings::new("", &[]);
@@ -127,23 +131,24 @@ the journal lost events; drain it more often or give it more slots\0\
 the stack overflowed; enlarge it or look for deep recursion and large local variables\0\
 the journal and an unknown number of events were lost; check whether an update moved it or a stray write destroyed it\0\
 the device recorded the date and time; no action is needed\0\
+the log's flash did not retain a write and the store skipped that spot; no record was lost but the chip may be wearing out\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 16] = [
-    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 741, 823, 890, 976, 1094, 1153,
+static MESSAGES_AT: [u32; 17] = [
+    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 741, 823, 890, 976, 1094, 1153, 1276,
 ];
-static NAME_SLOTS: [Slot; 17] = [
-    Slot::new(54, 10, 4), Slot::new(137, 14, 12), Slot::new(129, 7, 11), Slot::new(165, 10, 14), Slot::new(114, 5, 9),
-    Slot::new(14, 14, 1), Slot::new(29, 9, 2), Slot::new(39, 14, 3), Slot::new(65, 14, 5), Slot::new(120, 8, 10),
-    Slot::new(95, 12, 7), Slot::new(80, 14, 6), Slot::new(0, 13, 0), Slot::new(152, 12, 13), Slot::new(0, 13, 0),
-    Slot::new(108, 5, 8), Slot::new(0, 13, 0),
+static NAME_SLOTS: [Slot; 18] = [
+    Slot::new(39, 14, 3), Slot::new(152, 12, 13), Slot::new(80, 14, 6), Slot::new(120, 8, 10), Slot::new(0, 13, 0),
+    Slot::new(114, 5, 9), Slot::new(129, 7, 11), Slot::new(95, 12, 7), Slot::new(137, 14, 12), Slot::new(14, 14, 1),
+    Slot::new(108, 5, 8), Slot::new(54, 10, 4), Slot::new(65, 14, 5), Slot::new(29, 9, 2), Slot::new(176, 12, 15),
+    Slot::new(0, 13, 0), Slot::new(0, 13, 0), Slot::new(165, 10, 14),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
-    0, 0, 65528, 4, 2, 0, 65534, 10, 0, 0, 0, 0, 65534, 65533, 0, 0,
+    0, 65525, 65531, 65534, 65535, 65534, 0, 9, 0, 0, 0, 5, 0, 0, 3, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
-    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 
 /// Names, messages and attributes of these codes.

@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 433, 558, 583, 624, 879, 932, 985, 1023, 1098, 1119, 1219, 1268, 1302, 1327, 1431, 1740, 1761, 1781, 1862, 1898, 2106, 2401, 2401, 2401, 2401, 2719, 2824, 2890, 2933, 2955, 2981, 3210, 3286, 3391, 3423, 3487, 3496, 3570, 3570, 3570, 3804, 3819, 3819, 3834];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 433, 558, 583, 624, 879, 932, 985, 1023, 1098, 1119, 1219, 1268, 1302, 1327, 1431, 1740, 1761, 1781, 1862, 1898, 2106, 2401, 2401, 2401, 2401, 2719, 2824, 2890, 2933, 2955, 2981, 3210, 3286, 3391, 3423, 3487, 3496, 3570, 3570, 3570, 3804, 3819, 3819, 3835];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -3847,6 +3847,7 @@ boot:19 DROPPED|\
 boot:20 STACK_OVERFLOW|\
 boot:21 JOURNAL_LOST|\
 boot:22 WALL_CLOCK|\
+boot:23 FLASH_DEFECT|\
 embedded:I2cBus|\
 embedded:I2cArbitrationLoss|\
 embedded:I2cNoAcknowledgeAddress|\

@@ -15,8 +15,24 @@ pub(super) const DROPPED: Status = Status::new(Domain::BOOT, 19);
 #[cfg(feature = "logger")]
 pub(super) const STACK_OVERFLOW: Status = Status::new(Domain::BOOT, 20);
 pub(super) const JOURNAL_LOST: Status = Status::new(Domain::BOOT, 21);
-#[cfg(feature = "logger")]
 pub(super) const WALL_CLOCK: Status = Status::new(Domain::BOOT, 22);
+#[cfg(feature = "store")]
+pub(super) const FLASH_DEFECT: Status = Status::new(Domain::BOOT, 23);
+
+/// The native code of the attachments that hold a crash's message.
+const MESSAGE: i32 = -1;
+
+/// The number of bytes of a message that one record holds.
+pub(super) const PIECE: usize = 4 * super::MAX_ARGS;
+
+/// The pieces are numbered by their context, which ends at 55.
+pub(super) const MAX_PIECES: usize = 55;
+
+/// Returns the status of a piece of a message. Because it has a context, its arguments do not keep
+/// it from being merged.
+pub(super) const fn message(index: usize) -> Status {
+    Status::from_parts(Domain::BOOT, index as u32 + 1, MESSAGE)
+}
 
 /// The reason for the last reset. Read it from your microcontroller's reset status register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -2,8 +2,8 @@
 
 use std::vec::Vec;
 
-use super::entry::{CELL, Entry, MIN_RECORD_CELLS, NO_HEAD};
-use super::journal::memory::MAGIC;
+use super::entry::{self, CELL, Entry, MIN_RECORD_CELLS, NO_HEAD};
+use super::journal::memory::{self, MAGIC};
 use super::journal::{Header, MAX_SLOTS, RawJournal, Slot};
 use super::record::Record;
 
@@ -20,10 +20,6 @@ pub struct Dump {
     pub truncated: bool,
     /// The number of corrupt slots. Their events are reported as dropped.
     pub corrupt: usize,
-    /// The number of the boot during which the dump was taken.
-    pub boot: u16,
-    /// The image ID of the firmware, or 0 if it is not known.
-    pub image: u32,
     /// The records that the device would have sent next, oldest first.
     pub records: Vec<Record>,
 }
@@ -52,15 +48,7 @@ pub fn find(bytes: &[u8]) -> Vec<Dump> {
 /// sent recently are included. A corrupt record is omitted.
 #[must_use]
 pub fn stored(image: &[u8]) -> Option<Vec<Record>> {
-    let entry_at = |offset: usize| {
-        let (mut entry, mut cells) = (Entry::EMPTY, 0);
-        while let Some(buffer) = entry.cell_to_read(cells) {
-            *buffer = *image.get(offset + cells * CELL..)?.first_chunk()?;
-            cells += 1;
-        }
-        entry.is_intact().then_some(entry)
-    };
-    let entries = || (0..image.len()).step_by(CELL).filter_map(entry_at);
+    let entries = || entries(image).filter(Entry::is_intact);
     let with_head = entries().filter(|entry| entry.head() != NO_HEAD);
     let newest = with_head.map(|entry| entry.generation()).max()?;
     let is_record =
@@ -71,6 +59,34 @@ pub fn stored(image: &[u8]) -> Option<Vec<Record>> {
             .map(|entry| entry.to_record())
             .collect(),
     )
+}
+
+/// Returns the version of a journal or a store in the bytes that [`find`] and [`stored`] skip,
+/// because another version of derrno wrote it.
+#[must_use]
+pub fn other_version(bytes: &[u8]) -> Option<u8> {
+    let journal = bytes.windows(size_of_val(&MAGIC)).find_map(|window| {
+        let version = *window.first()?;
+        let magic = MAGIC.map(|magic| (magic & !0xff | u32::from(version)).to_le_bytes());
+        (window == magic.as_flattened() && version != memory::FORMAT).then_some(version)
+    });
+    journal.or_else(|| {
+        entries(bytes)
+            .map(|entry| entry.format())
+            .find(|format| *format != entry::FORMAT)
+    })
+}
+
+/// Returns the entries of every version.
+fn entries(image: &[u8]) -> impl Iterator<Item = Entry> {
+    (0..image.len()).step_by(CELL).filter_map(|offset| {
+        let (mut entry, mut cells) = (Entry::EMPTY, 0);
+        while let Some(buffer) = entry.cell_to_read(cells) {
+            *buffer = *image.get(offset + cells * CELL..)?.first_chunk()?;
+            cells += 1;
+        }
+        entry.has_correct_check().then_some(entry)
+    })
 }
 
 fn length(slots: usize) -> usize {
@@ -127,8 +143,6 @@ fn read(bytes: &[u8], offset: usize, count: usize) -> Dump {
         slots: count,
         truncated,
         corrupt,
-        boot: journal.boot(),
-        image: journal.image(),
         records,
     }
 }

@@ -1,14 +1,13 @@
 //! The entries that a flash store consists of. WIRE.md specifies their layout.
 
 // Reading a flash image needs only part of this module.
-#![cfg_attr(not(feature = "store"), allow(dead_code))]
+#![cfg_attr(not(feature = "store"), allow(dead_code, unused_imports))]
 
 use super::args::{Args, MAX_ARGS};
 use super::backtrace::{Backtrace, MAX_BACKTRACE};
 use super::boot;
-use super::journal::memory::{code_of, place_of};
+use super::journal::memory::{DATE, LEVEL_MASK, code_of, is_fatal, place_of};
 use super::record::{Firmware, Record};
-use crate::vocabulary::Severity;
 
 /// The unit of every read and write, in bytes. It is the largest write size that is supported, so
 /// the format is the same on every chip.
@@ -23,12 +22,12 @@ pub(super) const MAX_CELLS: usize = 4;
 /// The head of an entry that does not define the state of the store.
 pub(super) const NO_HEAD: usize = 0xffff;
 
-/// The upper 24 bits of the `TAG` word.
-const MAGIC: u32 = 0x9a_6e64;
+/// The version of the layout. Entries with any other version are treated as foreign data.
+pub(super) const FORMAT: u8 = 1;
 
 // Word offsets in an entry.
 const CHECK: usize = 0;
-const TAG: usize = 1;
+const SHAPE: usize = 1;
 const GENERATION: usize = 2;
 const HEAD_AND_BOOT: usize = 3;
 const SEQUENCE: usize = 4;
@@ -37,28 +36,27 @@ const COUNT: usize = 6;
 const LAST_TIME: usize = 7;
 const BOOTS: usize = 8;
 const TIME: usize = 9;
-const SHAPE: usize = 10;
-const PLACE: usize = 11;
-const NATIVE: usize = 12;
-const SITE: usize = 13;
-const ARGS: usize = 14;
-const VERSION: usize = ARGS + MAX_ARGS;
-const IMAGE: usize = VERSION + 1;
-const BACKTRACE: usize = IMAGE + 1;
-const WORDS: usize = BACKTRACE + MAX_BACKTRACE;
-const _: () = assert!(WORDS == MAX_CELLS * CELL_WORDS);
+const PLACE: usize = 10;
+const NATIVE: usize = 11;
+const SITE: usize = 12;
+const VERSION: usize = 13;
+const IMAGE: usize = 14;
+const ARGS: usize = 15;
+const BACKTRACE: usize = ARGS + MAX_ARGS;
+const WORDS: usize = MAX_CELLS * CELL_WORDS;
+const _: () = assert!(BACKTRACE + MAX_BACKTRACE <= WORDS);
 
-// The positions of the four-bit fields in the `SHAPE` word.
-const ARGS_SHIFT: usize = 0;
-const SEVERITY_SHIFT: usize = 4;
-const SIGNED_SHIFT: usize = 8;
-const VARIED_SHIFT: usize = 12;
-const BACKTRACE_SHIFT: usize = 16;
+// The positions of the four-bit fields in the `SHAPE` word, and of its top byte.
+const CELLS_SHIFT: usize = 0;
+const ARGS_SHIFT: usize = 4;
+const LEVEL_SHIFT: usize = 8;
+const SIGNED_SHIFT: usize = 12;
+const VARIED_SHIFT: usize = 16;
+const BACKTRACE_SHIFT: usize = 20;
+const FORMAT_SHIFT: usize = 24;
 
-/// The rest of that word is a hash of the firmware. It keeps the records of different images apart
-/// without the extra cell that the version and the image ID would take.
-const FIRMWARE_SHIFT: usize = 20;
-const FIRMWARE_MULTIPLIER: u32 = 0x9e37_79b1;
+/// The bit above the level, which is set once `boot:FLASH_DEFECT` has been saved.
+const DEFECT_IS_REPORTED: u32 = 1 << 11;
 
 /// CRC-32/ISO-HDLC, four bits at a time.
 static CRC_TABLE: [u32; 16] = {
@@ -109,12 +107,12 @@ impl Entry {
     /// Returns the length that the first cell states, or 0 if that cell does not start an entry.
     #[inline(never)]
     pub(super) fn cells(&self) -> usize {
-        let cells = self.get(TAG) ^ MAGIC << 8;
-        if cells <= MAX_CELLS as u32 {
-            cells as usize
-        } else {
-            0
-        }
+        let cells = usize::from(self.shape(CELLS_SHIFT));
+        if cells <= MAX_CELLS { cells } else { 0 }
+    }
+
+    pub(super) fn format(&self) -> u8 {
+        (self.get(SHAPE) >> FORMAT_SHIFT) as u8
     }
 
     pub(super) fn bytes(&self) -> &[u8] {
@@ -140,8 +138,14 @@ impl Entry {
 
     #[inline(never)]
     pub(super) fn is_intact(&self) -> bool {
+        self.format() == FORMAT && self.has_correct_check()
+    }
+
+    /// Returns whether this is an entry of any version.
+    #[inline(always)]
+    pub(super) fn has_correct_check(&self) -> bool {
         let cells = self.cells();
-        cells != 0 && self.get(CHECK) == self.crc(0, TAG, cells * CELL_WORDS)
+        cells != 0 && self.get(CHECK) == self.crc(0, SHAPE, cells * CELL_WORDS)
     }
 
     /// Returns whether the first cell is erased. Some chips, such as the STM32L0, erase to zeros.
@@ -152,10 +156,13 @@ impl Entry {
 
     /// Adds the state of the store and the checksum.
     #[inline(never)]
-    pub(super) fn seal(&mut self, generation: u32, head: usize, boot: u16) {
+    pub(super) fn seal(&mut self, generation: u32, head: usize, boot: u16, is_reported: bool) {
+        if is_reported {
+            self.set(SHAPE, self.get(SHAPE) | DEFECT_IS_REPORTED);
+        }
         self.set(GENERATION, generation);
         self.set(HEAD_AND_BOOT, head as u32 | u32::from(boot) << 16);
-        self.set(CHECK, self.crc(0, TAG, self.cells() * CELL_WORDS));
+        self.set(CHECK, self.crc(0, SHAPE, self.cells() * CELL_WORDS));
     }
 
     pub(super) fn check(&self) -> u32 {
@@ -187,17 +194,24 @@ impl Entry {
         self.sequence().wrapping_add(self.span())
     }
 
-    pub(super) fn severity(&self) -> u8 {
-        self.shape(SEVERITY_SHIFT)
+    pub(super) fn level(&self) -> u32 {
+        self.get(SHAPE) >> LEVEL_SHIFT & LEVEL_MASK
+    }
+
+    /// Returns the boot of the first event.
+    pub(super) fn first_boot(&self) -> u16 {
+        self.get(BOOTS) as u16
+    }
+
+    pub(super) fn is_defect_reported(&self) -> bool {
+        self.get(SHAPE) & DEFECT_IS_REPORTED != 0
     }
 
     /// Returns a hash of the fields that a repeat has in common with the first event.
     #[inline(never)]
     pub(super) fn cause(&self) -> u32 {
         let is_boot = self.get(PLACE) == place_of(boot::DROPPED);
-        let firmware = self.get(SHAPE) >> FIRMWARE_SHIFT;
-        let crc = self.crc(firmware, PLACE, if is_boot { ARGS + 2 } else { ARGS });
-        self.crc(crc, VERSION, BACKTRACE)
+        self.crc(0, PLACE, if is_boot { ARGS + 2 } else { ARGS })
     }
 
     /// An assignment in an `async fn` would link `memmove`, which is large.
@@ -229,11 +243,12 @@ impl Entry {
 
     pub(super) fn set_mark(&mut self, next_sequence: u32) {
         *self = Entry::EMPTY;
-        self.set(TAG, MAGIC << 8 | MARK_CELLS as u32);
+        self.set(SHAPE, u32::from(FORMAT) << FORMAT_SHIFT | MARK_CELLS as u32);
         self.set(SEQUENCE, next_sequence);
     }
 
-    pub(super) fn set_record(&mut self, record: &Record, severity: Severity, firmware: Firmware) {
+    #[cfg(feature = "store")]
+    pub(super) fn set_record(&mut self, record: &Record, level: u32) {
         self.set_mark(record.sequence);
         self.set(DROPPED, record.dropped);
         self.set(COUNT, record.count);
@@ -243,31 +258,40 @@ impl Entry {
             u32::from(record.boot) | u32::from(record.last_boot) << 16,
         );
         self.set(TIME, record.time);
-        let shape = (record.args.len() as u32) << ARGS_SHIFT
-            | u32::from(severity.number()) << SEVERITY_SHIFT
-            | u32::from(record.args.signed()) << SIGNED_SHIFT
-            | u32::from(record.varied) << VARIED_SHIFT
-            | (record.backtrace.len() as u32) << BACKTRACE_SHIFT;
-        let hash = (firmware.version ^ firmware.image).wrapping_mul(FIRMWARE_MULTIPLIER);
-        self.set(SHAPE, shape | hash >> FIRMWARE_SHIFT << FIRMWARE_SHIFT);
         self.set(PLACE, place_of(record.status));
         self.set(NATIVE, record.status.native() as u32);
         self.set(SITE, record.site);
-        self.set(TAG, MAGIC << 8 | MIN_RECORD_CELLS as u32);
-        self.extend(ARGS, &record.args);
-        if severity == Severity::FATAL {
-            self.extend(VERSION, &[firmware.version, firmware.image]);
+        self.set(VERSION, record.firmware.version);
+        self.set(IMAGE, record.firmware.image);
+        let last = self.extend(ARGS, &record.args, IMAGE);
+        let last = self.extend(BACKTRACE, &record.backtrace, last);
+        let mut shape = u32::from(FORMAT) << FORMAT_SHIFT
+            | ((last / CELL_WORDS + 1) as u32) << CELLS_SHIFT
+            | (record.args.len() as u32) << ARGS_SHIFT
+            | u32::from(record.args.signed()) << SIGNED_SHIFT
+            | u32::from(record.varied) << VARIED_SHIFT
+            | (record.backtrace.len() as u32) << BACKTRACE_SHIFT;
+        // The journal does not know whether a stored record depends on a date.
+        shape |= if record.status == boot::WALL_CLOCK {
+            DATE
+        } else {
+            level
+        } << LEVEL_SHIFT;
+        if record.status == boot::FLASH_DEFECT {
+            shape |= DEFECT_IS_REPORTED;
         }
-        self.extend(BACKTRACE, &record.backtrace);
+        self.set(SHAPE, shape);
     }
 
-    /// Sets the words from `start` on, and makes the entry end with the last of them.
+    /// Sets the words from `start` on. Returns the position of the last of them, or `last` if there
+    /// are none.
     #[inline(never)]
-    fn extend(&mut self, start: usize, words: &[u32]) {
+    fn extend(&mut self, start: usize, words: &[u32], mut last: usize) -> usize {
         for (word, value) in (start..WORDS).zip(words) {
             self.set(word, *value);
-            self.set(TAG, MAGIC << 8 | (word / CELL_WORDS + 1) as u32);
+            last = word;
         }
+        last
     }
 
     #[inline(never)]
@@ -281,16 +305,17 @@ impl Entry {
             varied: self.shape(VARIED_SHIFT),
             site: self.get(SITE),
             time: self.get(TIME),
-            boot: self.get(BOOTS) as u16,
+            boot: self.first_boot(),
             count: self.get(COUNT),
             last_time: self.get(LAST_TIME),
             last_boot: (self.get(BOOTS) >> 16) as u16,
             sequence: self.get(SEQUENCE),
             dropped: self.get(DROPPED),
-            firmware: (self.severity() == Severity::FATAL.number()).then_some(Firmware {
+            firmware: Firmware {
                 version: self.get(VERSION),
                 image: self.get(IMAGE),
-            }),
+            },
+            is_fatal: is_fatal(self.level()),
             backtrace: Backtrace::EMPTY,
         };
         let addresses = BACKTRACE..BACKTRACE + usize::from(self.shape(BACKTRACE_SHIFT));

@@ -42,8 +42,8 @@ pub enum FrameError {
     Foreign,
     /// The bytes end with derrno's frame trailer, but the checksum or the contents are invalid.
     Corrupt,
-    /// The frame is intact, but its record uses a newer format than this version of derrno
-    /// supports.
+    /// The frame is intact, but its record has a layout that this version of derrno does not know.
+    /// Skip it. New fields and new attachments do not cause this error.
     NewerVersion,
 }
 

@@ -1,5 +1,9 @@
 //! Journal operations. WIRE.md specifies each operation, including the order of its memory writes.
 
+mod crashes;
+mod dates;
+#[cfg(feature = "store")]
+pub(super) mod guard;
 pub(super) mod memory;
 #[cfg(test)]
 mod tests;
@@ -7,7 +11,7 @@ mod tests;
 use memory::{
     ADDRESSES, ARGS, BOOTS, CHECK, COUNT_SHIFT, Checksum, IMAGE, KEY, LAST_TIME, LENGTH,
     LEVEL_BITS, MAGIC, META, ORDER_SHIFT, PLACE, SITE, TALLY, TIME, VERSION, Word, code_of, copy,
-    key_of, place_of,
+    is_fatal, key_of, level, place_of,
 };
 pub use memory::{Header, MAX_SLOTS, Memory, Slot};
 
@@ -70,14 +74,6 @@ impl Event {
     }
 }
 
-/// Returns the level that a slot stores for a severity. Level 0 marks a free slot.
-#[inline(always)]
-const fn level(severity: Severity) -> u32 {
-    severity.number() as u32 + 1
-}
-
-const FATAL: u32 = level(Severity::FATAL);
-
 impl<'a> RawJournal<'a> {
     /// Creates a view of a journal. The journal can be found in a RAM dump only if the header is
     /// immediately followed by 1 to [`MAX_SLOTS`] slots.
@@ -90,8 +86,6 @@ impl<'a> RawJournal<'a> {
     /// the memory contained no journal, this initializes an empty journal and returns `false`.
     pub fn recover(&self) -> bool {
         let found = self.restore(false);
-        // This boot may run another image, and crash before it logs its ID.
-        self.header.image.set(0);
         if found {
             self.header.boot.set(self.header.boot.get().wrapping_add(1));
         }
@@ -110,7 +104,6 @@ impl<'a> RawJournal<'a> {
         }
         if !found {
             header.boot.set(1);
-            header.image.set(0);
             header.outbox.free();
             header.traces.iter().for_each(Slot::free);
             self.slots.iter().for_each(Slot::free);
@@ -159,51 +152,12 @@ impl<'a> RawJournal<'a> {
     /// event is dropped if every stored record is more severe.
     #[inline(always)]
     pub fn log(&self, event: &Event) {
-        self.insert(event);
-    }
-
-    /// Logs a fatal event with its backtrace. The journal is repaired first, because the cause of
-    /// the crash may have overwritten it.
-    #[inline]
-    pub fn log_crash(&self, event: &Event, backtrace: &[u32]) {
-        let header = self.header;
-        // The capacity follows the magic numbers, so it shows whether an overrun went any further.
-        if !self.restore(header.capacity.get() == self.slots.len() as u32) {
-            self.log(&Event::new(
-                boot::JOURNAL_LOST,
-                Severity::ERROR,
-                0,
-                event.time,
-                Args::new([]),
-            ));
-        }
-        let meta = self.insert(event);
-        if meta == 0 || backtrace.is_empty() {
-            return;
-        }
-        // The record that is being sent must not change, so its trace is never replaced.
-        let (mut trace, mut highest) = (&header.traces[0], 0);
-        for other in &header.traces {
-            let age = match other.get(META) {
-                0 => u32::MAX,
-                owner if owner == header.outbox.get(META) => 0,
-                owner => meta.wrapping_sub(owner),
-            };
-            if age > highest {
-                (trace, highest) = (other, age);
-            }
-        }
-        trace.set(META, 0);
-        trace.set(LENGTH, backtrace.len() as u32);
-        for (word, address) in trace.0[ADDRESSES..CHECK].iter().zip(backtrace) {
-            word.set(*address);
-        }
-        trace.commit(meta);
+        self.insert(event, level(event.severity));
     }
 
     /// Logs an event. Returns the `meta` of its new slot, or 0 if it was merged or dropped.
     #[inline(never)]
-    pub fn insert(&self, event: &Event) -> u32 {
+    fn insert(&self, event: &Event, level: u32) -> u32 {
         let header = self.header;
         let logged = header.logged.get_inline().wrapping_add(1);
         header.logged.set(logged);
@@ -218,15 +172,11 @@ impl<'a> RawJournal<'a> {
             rest = after;
         }
 
-        let level = level(event.severity);
-        let mut slot = match least_valuable(self.slots, logged << ORDER_SHIFT) {
+        let slot = match least_valuable(self.slots, logged << ORDER_SHIFT) {
             Some(slot) if slot.level() <= level => slot,
             _ => return 0,
         };
         slot.set(META, 0);
-        if level == FATAL {
-            slot = vacate_front(self.slots, slot);
-        }
         slot.set(KEY, key);
         slot.set(PLACE, place);
         slot.set(SITE, event.site);
@@ -254,7 +204,7 @@ impl<'a> RawJournal<'a> {
         self.peek_into(&mut record).then_some(record)
     }
 
-    /// Overwrites a record that has no firmware or backtrace with the one to send next. Returns
+    /// Overwrites a record that has no backtrace with the one to send next. Returns
     /// `false` if there is none.
     #[inline]
     pub(super) fn peek_into(&self, record: &mut Record) -> bool {
@@ -277,13 +227,11 @@ impl<'a> RawJournal<'a> {
         record.last_boot = (boots >> 16).wrapping_add(base) as u16;
         record.sequence = self.sequence();
         record.dropped = header.dropped.get();
-        if outbox.level() != FATAL {
+        record.firmware = outbox.firmware();
+        record.is_fatal = is_fatal(outbox.level());
+        if !record.is_fatal {
             return true;
         }
-        record.firmware = Some(Firmware {
-            version: outbox.get(VERSION),
-            image: outbox.get(IMAGE),
-        });
         let is_own = |trace: &&Slot| trace.get(META) == meta && trace.is_intact();
         if let Some(trace) = header.traces.iter().find(is_own) {
             let addresses = trace.0[ADDRESSES..CHECK].iter().map(Word::get);
@@ -294,19 +242,10 @@ impl<'a> RawJournal<'a> {
         true
     }
 
-    /// Returns the severity of the record that [`peek`](Self::peek) last returned.
+    /// Returns the level of the record that [`peek`](Self::peek) last returned.
     #[must_use]
-    pub fn peeked_severity(&self) -> Severity {
-        Severity::from_number(self.header.outbox.level().wrapping_sub(1) as u8 & 3)
-    }
-
-    /// Returns the firmware that logged the record that [`peek`](Self::peek) last returned.
-    #[must_use]
-    pub fn peeked_firmware(&self) -> Firmware {
-        Firmware {
-            version: self.header.outbox.get(VERSION),
-            image: self.header.outbox.get(IMAGE),
-        }
+    pub fn peeked_level(&self) -> u32 {
+        self.header.outbox.level()
     }
 
     fn fill_outbox(&self) -> Option<()> {
@@ -372,20 +311,10 @@ impl<'a> RawJournal<'a> {
             .wrapping_add(self.header.boot_base.get()) as u16
     }
 
-    /// Stores the image ID of the running firmware, for use by tools that read a RAM dump.
-    pub fn set_image(&self, image: u32) {
-        self.header.image.set(image);
-    }
-
     /// Returns whether the journal was created during the current boot.
     #[cfg(feature = "logger")]
     pub(super) fn is_new(&self) -> bool {
         self.header.boot.get() == 1
-    }
-
-    #[cfg(feature = "std")]
-    pub(super) fn image(&self) -> u32 {
-        self.header.image.get()
     }
 
     /// Returns the number of slots.
@@ -477,25 +406,6 @@ fn merge(header: &Header, slot: &Slot, event: &Event) -> bool {
     replace(LAST_TIME, last_time, event.time);
     slot.set(CHECK, check ^ change.finish());
     true
-}
-
-/// Frees the first slot that holds no fatal record by moving its record to `free`, and returns it.
-///
-/// An update that shrinks the journal gives the last slots to other variables before the logger
-/// runs, so fatal records must already be in the first slots.
-#[inline(never)]
-fn vacate_front<'a>(slots: &'a [Slot], free: &'a Slot) -> &'a Slot {
-    let front = slots
-        .iter()
-        .find(|slot| slot.level() != FATAL)
-        .unwrap_or(free);
-    let meta = front.get(META);
-    if meta != 0 {
-        copy(&free.0[KEY..], &front.0[KEY..]);
-        front.set(META, 0);
-        free.set(META, meta);
-    }
-    front
 }
 
 // Each scan is a separate function, so that its variables fit in the registers of a Cortex-M0.

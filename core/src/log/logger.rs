@@ -18,13 +18,13 @@ use crate::vocabulary::Severity;
 /// - A repeated error from the same call site is merged into the existing record, which keeps the
 ///   arguments of the first event, which of them [varied](Record::varied), and the timestamps of
 ///   the first and last events.
-/// - A fatal record contains the firmware version and the image ID. At least the three crashes
-///   whose records were created last also keep their backtraces.
+/// - Every record contains the firmware version and the image ID. At least the three crashes whose
+///   records were created last also keep their backtraces.
 /// - When every slot is in use, the oldest of the least severe records is dropped. The next record
 ///   that is sent reports how many events were dropped. The count is exact while fewer than
 ///   2<sup>32</sup> events are waiting to be sent, and the records stay in order while fewer than
 ///   2<sup>24</sup> are.
-/// - An update that reduces the number of slots keeps the first slots, where fatal records are put.
+/// - An update that reduces the number of slots drops the records in the last slots.
 /// - The records survive a reset, even one in the middle of a write. A corrupt word causes the loss
 ///   of at most one record.
 ///
@@ -35,7 +35,7 @@ use crate::vocabulary::Severity;
 /// [critical section]: https://docs.rs/critical-section
 #[derive(Debug)]
 pub struct Journal<'a> {
-    raw: RawJournal<'a>,
+    pub(super) raw: RawJournal<'a>,
     clock: fn() -> u32,
     recovered: AtomicBool,
     // These are not in the journal's memory, where they would outlive a firmware update.
@@ -61,25 +61,17 @@ impl<'a> Journal<'a> {
     }
 
     /// Logs the reset reason and the firmware version. Call it once at startup, as soon as the
-    /// clock is running; a crash before this call is logged without a version. If the journal did
+    /// clock is running; an event before this call is logged without a version. If the journal did
     /// not survive a pin, software, watchdog or lockup reset, this also logs `boot:JOURNAL_LOST`.
     ///
-    /// The record also contains the image ID, which `derrno decode` uses to find the matching ELF
+    /// Every record contains the image ID, which `derrno decode` uses to find the matching ELF
     /// file. Link with `--build-id -Tderrno.x`; otherwise the ID is unknown.
     pub fn log_boot(&self, reason: ResetReason, version: u32) {
-        let image = derrno_rt::image_id();
         let is_new = self.lock(|raw| {
             self.version.store(version, Relaxed);
-            self.image.store(image, Relaxed);
-            raw.set_image(image);
             raw.is_new()
         });
-        self.log(
-            reason.status(),
-            reason.severity(),
-            0,
-            Args::new([version, image]),
-        );
+        self.log(reason.status(), reason.severity(), 0, Args::new([]));
         if is_new && reason.keeps_ram() {
             self.log(boot::JOURNAL_LOST, Severity::ERROR, 0, Args::new([]));
         }
@@ -87,13 +79,18 @@ impl<'a> Journal<'a> {
 
     /// Logs the current time in seconds since 1970-01-01 UTC. Call it once per boot, when the time
     /// becomes known; `derrno decode` uses it to date the other records of that boot.
+    ///
+    /// The date occupies a slot for as long as one of those records does. It is dropped only if the
+    /// journal has a single slot, or is full of fatal records and their dates. This call takes time
+    /// proportional to the number of slots times the number of dates in them.
     pub fn log_wall_clock(&self, unix_seconds: u32) {
-        self.log(
-            boot::WALL_CLOCK,
-            Severity::INFO,
-            0,
-            Args::new([unix_seconds]),
-        );
+        let (time, args) = ((self.clock)(), Args::new([unix_seconds]));
+        self.lock(|raw| {
+            raw.log_date(&Event {
+                firmware: self.firmware(),
+                ..Event::new(boot::WALL_CLOCK, Severity::INFO, 0, time, args)
+            });
+        });
     }
 
     /// Logs an event with an explicit severity and call site (0 for none).
@@ -106,10 +103,29 @@ impl<'a> Journal<'a> {
 
     /// Repairs the journal, and logs a fatal event with a [backtrace](super::Backtrace::new).
     ///
-    /// [`crash_handlers!`](crate::crash_handlers) calls this for you.
+    /// [`crash_handlers!`](crate::crash_handlers) calls this for you. The result is a handle for
+    /// [`log_message`](Self::log_message).
     #[inline(always)]
-    pub fn log_crash(&self, code: Status, site: u32, args: Args, backtrace: &[u32]) {
-        self.write(code, Severity::FATAL, site, &args.pack(), Some(&backtrace));
+    pub fn log_crash(&self, code: Status, site: u32, args: Args, backtrace: &[u32]) -> u32 {
+        self.write(code, Severity::FATAL, site, &args.pack(), Some(&backtrace))
+    }
+
+    /// Attaches a message to the crash that [`log_crash`](Self::log_crash) has just logged. Does
+    /// nothing if that crash was merged into an earlier record, which keeps its own message.
+    ///
+    /// The message ends at the first NUL. If there is none, or after 880 bytes, it is marked as cut
+    /// off. Every 16 bytes take one slot, and are kept in preference to errors but not to crashes.
+    #[inline]
+    pub fn log_message(&self, crash: u32, text: &[u8]) {
+        self.lock(|raw| raw.log_message(crash, text));
+    }
+
+    #[inline(always)]
+    fn firmware(&self) -> Firmware {
+        Firmware {
+            version: self.version.load(Relaxed),
+            image: self.image.load(Relaxed),
+        }
     }
 
     #[inline(never)]
@@ -120,26 +136,31 @@ impl<'a> Journal<'a> {
         site: u32,
         args: &PackedArgs,
         crash: Option<&&[u32]>,
-    ) {
-        let event = Event {
+    ) -> u32 {
+        let time = if SKIP_CLOCK.load(Relaxed) {
+            0
+        } else {
+            (self.clock)()
+        };
+        let mut event = Event {
             code,
             severity,
             site,
-            time: if SKIP_CLOCK.load(Relaxed) {
-                0
-            } else {
-                (self.clock)()
-            },
-            firmware: Firmware {
-                version: self.version.load(Relaxed),
-                image: self.image.load(Relaxed),
-            },
+            time,
+            firmware: Firmware::default(),
             args: *args,
         };
-        self.lock(|raw| match crash {
-            None => raw.log(&event),
-            Some(backtrace) => raw.log_crash(&event, backtrace),
-        });
+        self.lock(|raw| {
+            // The image ID is known only once the journal has been recovered.
+            event.firmware = self.firmware();
+            match crash {
+                None => {
+                    raw.log(&event);
+                    0
+                }
+                Some(backtrace) => raw.log_crash(&event, backtrace),
+            }
+        })
     }
 
     /// Returns the oldest record without removing it, or `None` if there is nothing to send.
@@ -191,6 +212,7 @@ impl<'a> Journal<'a> {
     #[inline(never)]
     fn recover(&self) {
         self.raw.recover();
+        self.image.store(derrno_rt::image_id(), Relaxed);
         self.recovered.store(true, Relaxed);
     }
 }
@@ -289,8 +311,8 @@ pub mod private {
         site: u32,
         args: &PackedArgs,
         backtrace: &[u32],
-    ) {
+    ) -> u32 {
         let code = Status::new(Domain::BOOT, native);
-        journal.write(code, Severity::FATAL, site, args, Some(&backtrace));
+        journal.write(code, Severity::FATAL, site, args, Some(&backtrace))
     }
 }

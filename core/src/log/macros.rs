@@ -8,7 +8,7 @@
 /// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
 /// ```
 ///
-/// - `slots` is the number of records to keep, from 1 to 255. The journal uses `412 + 60 * slots`
+/// - `slots` is the number of records to keep, from 1 to 255. The journal uses `428 + 60 * slots`
 ///   bytes of RAM.
 /// - `clock` is a `fn() -> u32` that returns the number of milliseconds since boot. It is called on
 ///   every log call, including those in interrupt handlers.
@@ -48,8 +48,14 @@ macro_rules! journal {
 
             // SAFETY: the signature matches the declaration in `derrno-rt`.
             #[unsafe(no_mangle)]
-            fn derrno_journal_is_not_declared_for_crashes(native: i32, site: u32, args: &[u32; 5], backtrace: &[u32]) {
-                $crate::log::__private::dispatch_crash(&$name, native, site, args, backtrace);
+            fn derrno_journal_is_not_declared_for_crashes(native: i32, site: u32, args: &[u32; 5], backtrace: &[u32]) -> u32 {
+                $crate::log::__private::dispatch_crash(&$name, native, site, args, backtrace)
+            }
+
+            // SAFETY: the signature matches the declaration in `derrno-rt`.
+            #[unsafe(no_mangle)]
+            fn derrno_journal_is_not_declared_for_messages(crash: u32, text: &[u8]) {
+                $name.log_message(crash, text);
             }
 
             $crate::log::Journal::new(&DERRNO_JOURNAL, $clock)

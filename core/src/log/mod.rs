@@ -66,7 +66,7 @@ pub use crash::{log_fault, log_panic, log_watchdog};
 pub use frame::Frame;
 pub use frame::{FrameError, MAX_FRAME};
 #[doc(hidden)]
-pub use journal::{Event, Header, RawJournal, Slot};
+pub use journal::{Event, Header, RawJournal, Slot, memory::is_fatal};
 pub use journal::{MAX_SLOTS, Memory};
 #[cfg(feature = "logger")]
 #[doc(hidden)]

@@ -1,7 +1,8 @@
 //! Log records, and their encoding as a sequence of integers.
 
-use super::args::Args;
+use super::args::{Args, MAX_ARGS};
 use super::backtrace::{Backtrace, MAX_BACKTRACE};
+use super::boot::{self, PIECE};
 use super::keep_branch;
 use crate::domain::Domain;
 use crate::status::Status;
@@ -11,22 +12,25 @@ use crate::status::Status;
 const ARGS: u32 = 7;
 const DETAILS: u32 = 1 << 3;
 const SITE: u32 = 1 << 4;
-const NUMBERED: u32 = 1 << 5;
+const ORIGIN: u32 = 1 << 5;
 const REPEATED: u32 = 1 << 6;
 const DROPPED: u32 = 1 << 7;
 const SIGNED_SHIFT: u32 = 8;
 const VARIED_SHIFT: u32 = 12;
-const FIRMWARE: u32 = 1 << 16;
+const FATAL: u32 = 1 << 16;
 const BACKTRACE_SHIFT: u32 = 17;
-pub(super) const MAX_SHAPE: u32 = (1 << 21) - 1;
+/// The position of the number of fields that a later version has appended.
+const EXTRA_SHIFT: u32 = 21;
+pub(super) const MAX_EXTRA_FIELDS: u32 = 31;
+pub(super) const MAX_SHAPE: u32 = ((MAX_EXTRA_FIELDS + 1) << EXTRA_SHIFT) - 1;
 
 /// A mask with one bit for each possible argument.
 pub(super) const EACH_ARG: u32 = 0xf;
 
-/// The firmware that logged an event. Both fields are 0 for an event that precedes `log_boot`.
+/// The firmware that logged an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Firmware {
-    /// The application's version number.
+    /// The application's version number, or 0 if the event precedes `log_boot`.
     pub version: u32,
     /// The image ID, which identifies the ELF file, or 0 if it is not known.
     pub image: u32,
@@ -64,8 +68,10 @@ pub struct Record {
     pub sequence: u32,
     /// The number of events that the device has discarded since the previous record.
     pub dropped: u32,
-    /// The firmware that logged the events. A journal sets it in fatal records only.
-    pub firmware: Option<Firmware>,
+    /// The firmware that logged the events.
+    pub firmware: Firmware,
+    /// Whether the events were fatal, which a reader cannot look up for a custom code.
+    pub is_fatal: bool,
     /// The backtrace of the first event, if it was a crash.
     pub backtrace: Backtrace,
 }
@@ -94,7 +100,11 @@ impl Record {
             last_boot: 0,
             sequence: 0,
             dropped: 0,
-            firmware: None,
+            firmware: Firmware {
+                version: 0,
+                image: 0,
+            },
+            is_fatal: false,
             backtrace: Backtrace::EMPTY,
         }
     }
@@ -114,6 +124,25 @@ impl Record {
             .wrapping_add(self.count)
     }
 
+    /// Returns whether the record is not an event, but adds data to the earlier record with the
+    /// same boot and time. Pass it to the [`Tracker`](super::Tracker) like any other, and skip it
+    /// if you do not know its code.
+    #[must_use]
+    pub fn is_attachment(&self) -> bool {
+        self.status.table_domain() == Domain::BOOT && self.status.native() < 0
+    }
+
+    /// If the record is a piece of a crash's message, returns the position of the piece, starting
+    /// at 0, and its bytes. The last piece is padded with 0 if the message is complete, and
+    /// otherwise with 0xff. The pieces are sent from the last to the first.
+    #[must_use]
+    pub fn message_piece(&self) -> Option<(usize, [u8; PIECE])> {
+        let index = self.status.details().checked_sub(1)?;
+        let words: [u32; MAX_ARGS] = (*self.args).try_into().ok()?;
+        let bytes = *words.map(u32::to_le_bytes).as_flattened().first_chunk()?;
+        (self.status == boot::message(index as usize)).then_some((index as usize, bytes))
+    }
+
     #[inline(always)]
     fn shape(&self) -> u32 {
         let mut shape = self.args.len() as u32
@@ -128,10 +157,14 @@ impl Record {
         };
         set(self.status.details() != 0, DETAILS);
         set(self.site != 0, SITE);
-        set(self.is_numbered(), NUMBERED);
+        let Firmware { version, image } = self.firmware;
+        set(
+            self.sequence | u32::from(self.boot) | version | image != 0,
+            ORIGIN,
+        );
         set(self.count != 1, REPEATED);
         set(self.dropped != 0, DROPPED);
-        set(self.firmware.is_some(), FIRMWARE);
+        set(self.is_fatal, FATAL);
         shape
     }
 
@@ -149,9 +182,11 @@ impl Record {
         if shape & SITE != 0 {
             put(self.site);
         }
-        if shape & NUMBERED != 0 {
+        if shape & ORIGIN != 0 {
             put(self.sequence);
             put(self.boot.into());
+            put(self.firmware.version);
+            put(self.firmware.image);
         }
         if shape & REPEATED != 0 {
             put(self.count);
@@ -164,13 +199,6 @@ impl Record {
         for arg in self.args.iter() {
             put(*arg);
         }
-        if shape < FIRMWARE {
-            return;
-        }
-        if let Some(firmware) = &self.firmware {
-            put(firmware.version);
-            put(firmware.image);
-        }
         let mut previous = 0;
         for address in self.backtrace.iter() {
             put(address ^ previous);
@@ -178,8 +206,9 @@ impl Record {
         }
     }
 
-    /// Reads the fields that follow `shape`. Returns `None` if a field is missing or out of range,
-    /// or if the encoder would have produced a different shape for this record.
+    /// Reads the fields that follow `shape`, and skips those of later versions. Returns `None` if a
+    /// field is missing or out of range, or if the encoder would have produced a different shape
+    /// for this record.
     pub(super) fn from_fields(shape: u32, mut next: impl FnMut() -> Option<u32>) -> Option<Record> {
         let narrow = |field: u32| u16::try_from(field).ok();
         let (domain, zigzag) = (Domain::new(next()?.try_into().ok()?), next()?);
@@ -195,9 +224,10 @@ impl Record {
         if shape & SITE != 0 {
             record.site = next()?;
         }
-        if shape & NUMBERED != 0 {
+        if shape & ORIGIN != 0 {
             (record.sequence, record.boot) = (next()?, narrow(next()?)?);
             record.last_boot = record.boot;
+            (record.firmware.version, record.firmware.image) = (next()?, next()?);
         }
         if shape & REPEATED != 0 {
             (record.count, record.last_time, record.last_boot) =
@@ -212,10 +242,8 @@ impl Record {
                 .with_word(next()?, shape >> (SIGNED_SHIFT + i) & 1 != 0);
         }
         record.varied = (shape >> VARIED_SHIFT & EACH_ARG) as u8;
-        if shape & FIRMWARE != 0 {
-            let (version, image) = (next()?, next()?);
-            record.firmware = Some(Firmware { version, image });
-        }
+        record.is_fatal = shape & FATAL != 0;
+        let (extra, shape) = (shape >> EXTRA_SHIFT, shape & ((1 << EXTRA_SHIFT) - 1));
         let (mut addresses, mut previous) = ([0; MAX_BACKTRACE], 0);
         let addresses = addresses.get_mut(..(shape >> BACKTRACE_SHIFT) as usize)?;
         for address in addresses.iter_mut() {
@@ -223,6 +251,9 @@ impl Record {
             *address = previous;
         }
         record.backtrace = Backtrace::new(addresses);
+        for _ in 0..extra {
+            next()?;
+        }
         (record.shape() == shape).then_some(record)
     }
 }

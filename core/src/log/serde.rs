@@ -8,9 +8,9 @@ use serde::ser::{Serialize, SerializeTuple, Serializer};
 
 use super::args::MAX_ARGS;
 use super::backtrace::MAX_BACKTRACE;
-use super::record::{MAX_SHAPE, Record};
+use super::record::{MAX_EXTRA_FIELDS, MAX_SHAPE, Record};
 
-const MAX_FIELDS: usize = 14 + MAX_ARGS + MAX_BACKTRACE;
+const MAX_FIELDS: usize = 14 + MAX_ARGS + MAX_BACKTRACE + MAX_EXTRA_FIELDS as usize;
 
 /// Serializes the fields of a frame as a tuple of numbers.
 ///

@@ -4,19 +4,28 @@
 mod plan;
 
 use core::fmt;
+use core::future::poll_fn;
 use core::ops::Range;
+use core::pin::pin;
 
 use embedded_storage::nor_flash::NorFlash;
 use embedded_storage_async::nor_flash::NorFlash as AsyncNorFlash;
 
+use super::args::Args;
+use super::boot;
 use super::entry::{CELL, Entry, MAX_CELLS, MIN_RECORD_CELLS, NO_HEAD};
+use super::journal::guard::ReadGuard;
 use super::logger::Journal;
 use super::record::Record;
+use crate::vocabulary::Severity;
 use plan::Plan;
 
 /// The limits for the length of the range, in bytes.
 const MIN_SIZE: u32 = 2 << 10;
 const MAX_SIZE: u32 = 1 << 20;
+
+/// The number of failed writes that one call steps over before it gives up.
+const MAX_DEFECTS: u8 = 8;
 
 /// An error from a [`Store`] or an [`AsyncStore`]. The operation may be retried. No record is
 /// lost, unless the store holds more distinct records than it [promises to keep](Store).
@@ -29,9 +38,12 @@ pub enum StoreError<E> {
     /// The range is not an even number of whole erase pages within the flash, or its length is not
     /// between 2 KiB and 1 MiB.
     InvalidRange,
-    /// The flash did not retain what was written. If this error persists, the flash is
-    /// write-protected or worn out.
+    /// The flash did not retain what was written, even at other positions. If this error persists,
+    /// the flash is write-protected or worn out.
     Verify,
+    /// Reading the flash has reset the device again and again, even after an erase. The store does
+    /// not open until the power has been cycled.
+    Unreadable,
 }
 
 impl<E: fmt::Debug> fmt::Display for StoreError<E> {
@@ -42,6 +54,7 @@ impl<E: fmt::Debug> fmt::Display for StoreError<E> {
                 f.write_str("the flash range must be an even number of pages, from 2 KiB to 1 MiB")
             }
             StoreError::Verify => f.write_str("the flash did not retain what was written"),
+            StoreError::Unreadable => f.write_str("reading the flash keeps resetting the device"),
         }
     }
 }
@@ -54,13 +67,14 @@ struct State {
     generation: u32,
     /// The records before this position have been confirmed.
     head: usize,
-    /// The position after the newest entry, or 0 if there is none.
+    /// The position after the newest entry and any failed writes, or 0 if there is none.
     end: usize,
     /// The number of cells after `end` that may be written.
     room: usize,
     /// The sequence number that follows the last saved record, and the boot that saved it.
     next_sequence: u32,
     boot: u16,
+    is_defect_reported: bool,
 }
 
 impl State {
@@ -83,19 +97,23 @@ impl State {
             room: bank + bank_cells - end,
             next_sequence: entry.next_sequence(),
             boot: entry.boot(),
+            is_defect_reported: entry.is_defect_reported(),
         }
     }
 }
 
-/// Defines a store. The blocking and the async store differ only in the two keywords.
+/// Defines a store. The blocking and the async store differ only in the two keywords, and in the
+/// function that reads a cell.
 macro_rules! store {
-    ($(#[$doc:meta])* $Store:ident, $NorFlash:ident $(, $async:ident, $await:ident)?) => {
+    ($(#[$doc:meta])* $Store:ident, $NorFlash:ident, $read_cell:ident $(, $async:ident, $await:ident)?) => {
         $(#[$doc])*
         #[repr(C)] // a Cortex-M0 reaches small offsets with less code
         pub struct $Store<'a, F> {
             state: State,
             start: u32,
             bank_cells: usize,
+            /// The number of writes that have failed during the current call.
+            defects: u8,
             journal: &'a Journal<'a>,
             /// The entry that was read last, or that is about to be written.
             entry: Entry,
@@ -116,7 +134,8 @@ macro_rules! store {
             ///
             /// # Errors
             ///
-            /// Returns an error if the range is invalid or the driver fails to read it.
+            /// Returns an error if the range is invalid, the driver fails to read it, or it is
+            /// [unreadable](StoreError::Unreadable).
             pub $($async)? fn open(
                 flash: F,
                 range: Range<u32>,
@@ -140,10 +159,14 @@ macro_rules! store {
                     state: State::default(),
                     start: range.start,
                     bank_cells: (size / (2 * CELL as u32)) as usize,
+                    defects: 0,
                     journal,
                     entry: Entry::EMPTY,
                     flash,
                 };
+                if !store.guard().open(store.bank_cells) {
+                    return Err(StoreError::Unreadable);
+                }
                 store.load()$(.$await)??;
                 journal.lock(|raw| raw.continue_from(store.state.boot, store.state.next_sequence));
                 Ok(store)
@@ -161,6 +184,7 @@ macro_rules! store {
                 // error storm could prevent the call from returning.
                 let limit = self.journal.lock(|raw| raw.capacity()) + 1;
                 let mut saved = 0;
+                self.defects = 0;
                 while saved < limit && peek_into(self.journal, &mut self.entry) {
                     if self.state.room < MAX_CELLS {
                         self.compact()$(.$await)??;
@@ -169,8 +193,10 @@ macro_rules! store {
                     // After a reset between the next two steps, the record is already in flash.
                     if self.entry.next_sequence() != self.state.next_sequence {
                         let State { generation, head, end, .. } = self.state;
-                        self.entry.seal(generation, head, self.journal.boot_count());
-                        self.write(end)$(.$await)??;
+                        self.seal(generation, head, self.journal.boot_count());
+                        if !self.write(end)$(.$await)?? {
+                            continue;
+                        }
                     }
                     self.journal.lock(|raw| raw.confirm(self.entry.sequence()));
                     saved += 1;
@@ -200,15 +226,29 @@ macro_rules! store {
                 &mut self,
                 record: &Record,
             ) -> Result<(), StoreError<F::Error>> {
-                if self.state.room < MAX_CELLS {
-                    self.compact()$(.$await)??;
+                self.defects = 0;
+                loop {
+                    if self.state.room < MAX_CELLS {
+                        self.compact()$(.$await)??;
+                    }
+                    let at = self.read_first()$(.$await)??;
+                    if at >= self.state.end || self.entry.sequence() != record.sequence {
+                        return Ok(());
+                    }
+                    self.mark(self.state.generation, at + self.entry.cells());
+                    if self.write(self.state.end)$(.$await)?? {
+                        return Ok(());
+                    }
                 }
-                let at = self.read_first()$(.$await)??;
-                if at >= self.state.end || self.entry.sequence() != record.sequence {
-                    return Ok(());
-                }
-                self.mark(self.state.generation, at + self.entry.cells());
-                self.write(self.state.end)$(.$await)?
+            }
+
+            fn guard(&self) -> ReadGuard<'a> {
+                self.journal.raw.read_guard()
+            }
+
+            #[inline(never)]
+            fn seal(&mut self, generation: u32, head: usize, boot: u16) {
+                self.entry.seal(generation, head, boot, self.state.is_defect_reported);
             }
 
             fn offset(&self, cell: usize) -> u32 {
@@ -218,21 +258,22 @@ macro_rules! store {
             #[inline(never)]
             fn mark(&mut self, generation: u32, head: usize) {
                 self.entry.set_mark(self.state.next_sequence);
-                self.entry.seal(generation, head, self.state.boot);
+                self.seal(generation, head, self.state.boot);
             }
 
             /// Reads the entry at a position. Returns its length, or 0 if it is not intact.
             $($async)? fn read(&mut self, at: usize) -> Result<usize, StoreError<F::Error>> {
                 let mut cells = 0;
                 loop {
-                    let offset = self.offset(at + cells);
+                    let (cell, offset, guard) = (at + cells, self.offset(at + cells), self.guard());
                     let Some(buffer) = self.entry.cell_to_read(cells) else {
                         return Ok(if self.entry.is_intact() { cells } else { 0 });
                     };
-                    if at + cells >= 2 * self.bank_cells {
+                    if !guard.allows(cell, self.bank_cells) {
                         return Ok(0);
                     }
-                    self.flash.read(offset, buffer)$(.$await)?.map_err(StoreError::Flash)?;
+                    $read_cell(&mut self.flash, offset, buffer, guard, cell)$(.$await)?
+                        .map_err(StoreError::Flash)?;
                     cells += 1;
                 }
             }
@@ -247,20 +288,39 @@ macro_rules! store {
                 Ok(at)
             }
 
-            /// Writes the entry and reads it back.
-            $($async)? fn write(&mut self, at: usize) -> Result<(), StoreError<F::Error>> {
-                // If this write fails or is canceled, the next one starts with a compaction.
-                self.state.room = 0;
-                let (offset, check) = (self.offset(at), self.entry.check());
-                self.flash.write(offset, self.entry.bytes())$(.$await)?.map_err(StoreError::Flash)?;
-                let cells = self.read(at)$(.$await)??;
-                if cells == 0 || self.entry.check() != check {
+            /// Writes the entry and reads it back. Returns `false` if the cells are defective, in
+            /// which case the caller tries again after them.
+            $($async)? fn write(&mut self, at: usize) -> Result<bool, StoreError<F::Error>> {
+                // If this call fails or is canceled, the next write starts with a compaction.
+                let room = core::mem::take(&mut self.state.room);
+                let (offset, check, cells) = (self.offset(at), self.entry.check(), self.entry.cells());
+                // Some drivers report a defective cell as an error, and some do not notice it.
+                let outcome = self.flash.write(offset, self.entry.bytes())$(.$await)?;
+                let is_written = self.read(at)$(.$await)?? != 0 && self.entry.check() == check;
+                if !is_written && self.defects < MAX_DEFECTS {
+                    self.step_over(cells, room);
+                    return Ok(false);
+                }
+                outcome.map_err(StoreError::Flash)?;
+                if !is_written {
                     return Err(StoreError::Verify);
                 }
                 if self.entry.head() != NO_HEAD {
                     self.state = State::of(&self.entry, at + cells, self.bank_cells);
                 }
-                Ok(())
+                Ok(true)
+            }
+
+            #[inline(never)]
+            fn step_over(&mut self, cells: usize, room: usize) {
+                self.defects += 1;
+                // A compaction has no room in the active bank, and keeps its own position.
+                if let Some(left) = room.checked_sub(cells) {
+                    (self.state.end, self.state.room) = (self.state.end + cells, left);
+                }
+                if !self.state.is_defect_reported {
+                    self.journal.log(boot::FLASH_DEFECT, Severity::ERROR, 0, Args::new([]));
+                }
             }
 
             /// Reads the state from the newest entry.
@@ -277,6 +337,10 @@ macro_rules! store {
                     }
                     at += cells.max(1);
                 }
+                // A compaction leaves a bank with unreadable cells, or erases it.
+                if !self.guard().allows_all() {
+                    state.room = 0;
+                }
                 self.state.copy_from(&state);
                 Ok(())
             }
@@ -290,6 +354,7 @@ macro_rules! store {
                 let bank = if is_in_first { self.bank_cells } else { 0 };
                 let (from, to) = (self.offset(bank), self.offset(bank + self.bank_cells));
                 self.flash.erase(from, to)$(.$await)?.map_err(StoreError::Flash)?;
+                self.guard().erased(bank);
 
                 let first = self.read_first()$(.$await)??;
                 let (mut plan, mut at) = (Plan::EMPTY, self.state.end);
@@ -301,27 +366,39 @@ macro_rules! store {
                 }
 
                 let (generation, mut end) = (self.state.generation.wrapping_add(1), bank);
-                while let Some(cause) = plan.next() {
-                    let (mut merged, mut at) = (Entry::EMPTY, usize::from(cause.first));
-                    while at <= usize::from(cause.last) {
-                        let cells = self.read(at)$(.$await)??;
-                        let matches = cells >= MIN_RECORD_CELLS && self.entry.cause() == cause.hash;
-                        match (matches, at == usize::from(cause.first)) {
-                            (true, true) => merged.copy_from(&self.entry),
-                            (true, false) => merged.merge(&self.entry),
-                            (false, true) => return Err(StoreError::Verify),
-                            (false, false) => {}
+                loop {
+                    if let Some(cause) = plan.next() {
+                        let (mut merged, mut at) = (Entry::EMPTY, usize::from(cause.first));
+                        while at <= usize::from(cause.last) {
+                            let cells = self.read(at)$(.$await)??;
+                            let matches = cells >= MIN_RECORD_CELLS && self.entry.cause() == cause.hash;
+                            match (matches, at == usize::from(cause.first)) {
+                                (true, true) => merged.copy_from(&self.entry),
+                                (true, false) => merged.merge(&self.entry),
+                                (false, true) => return Err(StoreError::Verify),
+                                (false, false) => {}
+                            }
+                            at += cells.max(1);
                         }
-                        at += cells.max(1);
+                        self.entry.copy_from(&merged);
+                        plan.number(&mut self.entry);
+                        self.seal(generation, NO_HEAD, self.state.boot);
+                    } else {
+                        self.mark(generation, bank);
                     }
-                    self.entry.copy_from(&merged);
-                    plan.finish(&mut self.entry);
-                    self.entry.seal(generation, NO_HEAD, self.state.boot);
-                    self.write(end)$(.$await)??;
+                    let at = end;
                     end += self.entry.cells();
+                    // Defects may have used up the room for the write that follows the compaction.
+                    if end + MAX_CELLS > bank + self.bank_cells {
+                        return Err(StoreError::Verify);
+                    }
+                    if self.write(at)$(.$await)?? {
+                        if plan.next().is_none() {
+                            return Ok(());
+                        }
+                        plan.finish(&self.entry);
+                    }
                 }
-                self.mark(generation, bank);
-                self.write(end)$(.$await)?
             }
         }
 
@@ -366,12 +443,17 @@ store! {
     /// The store is never full. When it runs out of space, it merges repeats as the journal does,
     /// and keeps as many distinct records as fit in a quarter of the range, up to 4 KiB. A record
     /// takes 64 to 128 bytes. Beyond that, the least severe records are dropped and counted, except
-    /// that fatal records can claim only half of the space.
+    /// that fatal records can claim only half of the space. A date is kept for as long as a record
+    /// of its boot is.
+    ///
+    /// The store steps over cells that do not retain a write, and logs `boot:FLASH_DEFECT` the first
+    /// time. If reading a cell resets the device twice in a row, as a torn word can on flash with
+    /// error-correcting codes, the store ignores the rest of that half until it has erased it.
     ///
     /// No byte is written twice between erases. The interval between calls to [`save`](Self::save)
     /// determines both the wear and how many events a power failure can lose. The firmware guide
-    /// has measurements, and advice for flash with error-correcting codes.
-    Store, NorFlash
+    /// has measurements.
+    Store, NorFlash, read_cell
 }
 
 store! {
@@ -379,7 +461,7 @@ store! {
     ///
     /// A future may be canceled at any point, which counts as a failed write, provided that the
     /// driver finishes or aborts the canceled operation before it starts another.
-    AsyncStore, AsyncNorFlash, async, await
+    AsyncStore, AsyncNorFlash, read_cell_async, async, await
 }
 
 /// Copies the journal's next record to `entry`. Returns `false` if there is none.
@@ -387,9 +469,31 @@ store! {
 fn peek_into(journal: &Journal<'_>, entry: &mut Entry) -> bool {
     let record = journal.peek();
     if let Some(record) = &record {
-        let (severity, firmware) =
-            journal.lock(|raw| (raw.peeked_severity(), raw.peeked_firmware()));
-        entry.set_record(record, severity, firmware);
+        entry.set_record(record, journal.lock(|raw| raw.peeked_level()));
     }
     record.is_some()
+}
+
+#[inline(always)]
+fn read_cell<F: NorFlash>(
+    flash: &mut F,
+    offset: u32,
+    buffer: &mut [u8],
+    guard: ReadGuard<'_>,
+    cell: usize,
+) -> Result<(), F::Error> {
+    guard.watch(cell, || flash.read(offset, buffer))
+}
+
+/// Only the polls are watched, so that a crash in another task is not blamed on the cell.
+#[inline(always)]
+async fn read_cell_async<F: AsyncNorFlash>(
+    flash: &mut F,
+    offset: u32,
+    buffer: &mut [u8],
+    guard: ReadGuard<'_>,
+    cell: usize,
+) -> Result<(), F::Error> {
+    let mut read = pin!(flash.read(offset, buffer));
+    poll_fn(|context| guard.watch(cell, || read.as_mut().poll(context))).await
 }

@@ -2,38 +2,60 @@
 
 use super::record::Record;
 
+/// The number of records, and of gaps, that a tracker remembers.
+const WINDOW: usize = 64;
+
+/// The parameters of the FNV-1a hash.
+const FNV_BASIS: u32 = 0x811c_9dc5;
+const FNV_PRIME: u32 = 0x0100_0193;
+
 /// Tracks the sequence numbers of the records from one device.
+///
+/// It recognizes a duplicate of any of the last 64 records, and a late record in any of the last 64
+/// gaps. Any other record from the past looks like a restart.
 ///
 /// ```
 /// use derrno::{Status, Domain, log::{Arrival, Record, Tracker}};
 /// let record = |sequence| Record { sequence, boot: 1, ..Record::new(Status::new(Domain::ERRNO, 5), 0, []) };
 /// let mut tracker = Tracker::new();
 /// assert_eq!(tracker.track(&record(7)), Arrival::InOrder);
-/// assert_eq!(tracker.track(&record(7)), Arrival::Duplicate);
 /// assert_eq!(tracker.track(&record(10)), Arrival::Gap { missing: 2 });
+/// assert_eq!(tracker.track(&record(7)), Arrival::Duplicate);
+/// assert_eq!(tracker.track(&record(8)), Arrival::Late { recovered: 1 });
 /// ```
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Tracker {
-    previous: Option<Record>,
+    /// The lowest sequence number so far, and the one that is expected next.
+    range: Option<(u32, u32)>,
+    /// The hashes of the latest records, newest first.
+    seen: [Option<u32>; WINDOW],
+    /// The first sequence number and the length of the latest gaps, newest first.
+    gaps: [(u32, u32); WINDOW],
 }
 
-/// How a record relates to the one before it.
+/// How a record relates to those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Arrival {
-    /// No records are known to be missing. This is also the result for the first record and for
-    /// records without a sequence number.
+    /// No more records are known to be missing. This is also the result for the first record and
+    /// for records without a sequence number.
     InOrder,
-    /// The device sent the previous record again. Do not count it twice.
+    /// The record has arrived before. Do not count it twice.
     Duplicate,
-    /// Records were lost in transit.
+    /// Records have been lost in transit, unless they arrive late.
     Gap {
-        /// The number of events in the lost records.
+        /// The number of events in those records.
         missing: u32,
+    },
+    /// A later record has overtaken this one.
+    Late {
+        /// The number of events that were reported as missing, but are not. It is 0 if the record
+        /// directly precedes all that have arrived.
+        recovered: u32,
     },
     /// The sequence numbers restarted, usually because the device lost power. Any records in the
     /// journal at that time are lost.
     Restart {
-        /// The number of events lost in transit since the restart.
+        /// The number of events that are missing since the restart.
         missing: u32,
     },
 }
@@ -42,24 +64,81 @@ impl Tracker {
     /// Creates a tracker that has not seen any records.
     #[must_use]
     pub const fn new() -> Tracker {
-        Tracker { previous: None }
+        Tracker {
+            range: None,
+            seen: [None; WINDOW],
+            gaps: [(0, 0); WINDOW],
+        }
     }
 
-    /// Compares a record with the previous one. Call it for every record, in the order received.
+    /// Compares a record with the earlier ones. Call it for every record, in the order received.
     pub fn track(&mut self, record: &Record) -> Arrival {
         if !record.is_numbered() {
             return Arrival::InOrder;
         }
-        let Some(previous) = self.previous.replace(*record) else {
-            return Arrival::InOrder;
+        let mut hash = FNV_BASIS;
+        record.for_each_field(|field| hash = (hash ^ field).wrapping_mul(FNV_PRIME));
+        let (sequence, next) = (record.sequence, record.next_sequence());
+        let (first, expected) = self.range.unwrap_or((sequence, sequence));
+        let ahead = sequence.wrapping_sub(expected);
+        // A device that restarts its numbering often logs an identical first record.
+        let window = if sequence == 0 { 1 } else { WINDOW };
+
+        let (arrival, range) = if ahead == 0 {
+            (Arrival::InOrder, (first, next))
+        } else if self
+            .seen
+            .iter()
+            .take(window)
+            .any(|seen| *seen == Some(hash))
+        {
+            return Arrival::Duplicate;
+        } else if let Some(recovered) = self.fill_gap(sequence, next.wrapping_sub(sequence)) {
+            (Arrival::Late { recovered }, (first, expected))
+        } else if next == first && sequence < first {
+            (Arrival::Late { recovered: 0 }, (sequence, expected))
+        } else if ahead.cast_signed() > 0 && sequence != 0 {
+            push(&mut self.gaps, (expected, ahead));
+            (Arrival::Gap { missing: ahead }, (first, next))
+        } else {
+            *self = Tracker::new();
+            push(&mut self.gaps, (0, sequence));
+            (Arrival::Restart { missing: sequence }, (0, next))
         };
-        match record.sequence.wrapping_sub(previous.next_sequence()) {
-            0 => Arrival::InOrder,
-            _ if previous == *record => Arrival::Duplicate,
-            missing @ ..0x8000_0000 if record.sequence != 0 => Arrival::Gap { missing },
-            _ => Arrival::Restart {
-                missing: record.sequence,
-            },
+        self.range = Some(range);
+        push(&mut self.seen, Some(hash));
+        arrival
+    }
+
+    /// Removes `span` events from the gap that contains them, and returns their number.
+    fn fill_gap(&mut self, sequence: u32, span: u32) -> Option<u32> {
+        let (gap, before, after) = self.gaps.iter_mut().find_map(|gap| {
+            let before = sequence.wrapping_sub(gap.0);
+            let after = gap.1.checked_sub(before)?.checked_sub(span)?;
+            (span != 0).then_some((gap, before, after))
+        })?;
+        let later = (sequence.wrapping_add(span), after);
+        if before == 0 {
+            *gap = later;
+        } else {
+            gap.1 = before;
+            if after != 0 {
+                push(&mut self.gaps, later);
+            }
         }
+        Some(span)
+    }
+}
+
+impl Default for Tracker {
+    fn default() -> Tracker {
+        Tracker::new()
+    }
+}
+
+/// Inserts an item at the front, and drops the last.
+fn push<T>(items: &mut [T; WINDOW], mut item: T) {
+    for place in items {
+        core::mem::swap(place, &mut item);
     }
 }

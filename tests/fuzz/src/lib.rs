@@ -121,7 +121,7 @@ pub fn log(bytes: &[u8]) {
         assert!(!text[range].is_empty());
     }
     // The fuzzer would take a long time to find the magic numbers, so prepend them.
-    let start = [0x6e72_7264u32, 0x9a4c_31e7, 3, 3, 3]
+    let start = [0x6e72_7201u32, 0x9a4c_3101, 3, 3, 3]
         .map(u32::to_le_bytes)
         .concat();
     for dump in dump::find(&[&start, bytes].concat()) {

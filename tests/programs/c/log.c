@@ -25,11 +25,9 @@ static void drain(void) {
 
 int main(void) {
     const uint8_t build_id[] = {1, 2, 3, 4};
-    const struct derrno_bookmark bookmark = {{9, 0, 100, 0, 0, 0}};
     int calls = 0, i;
 
     derrno_log_boot(DERRNO_BOOT_RESET_PIN, 7, build_id);
-    derrno_log_continue(&bookmark);
     derrno_log_boot(DERRNO_BOOT_PANIC, 7, NULL);
     DERRNO_LOG(derrno_from_errno(EIO + calls++), -1, 'a', sizeof build_id, true);
     DERRNO_LOG(derrno_from_connect(-ENOENT), calls++);

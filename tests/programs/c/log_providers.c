@@ -17,31 +17,32 @@
 
 static jmp_buf reset;
 static unsigned stores_until_reset; // 0 disables the reset
-static volatile uint32_t *previous, *interrupted; // the targets of the last two stores
 
 static volatile uint32_t *before_store(volatile uint32_t *word) {
-    previous = interrupted;
-    interrupted = word;
     if (stores_until_reset != 0 && --stores_until_reset == 0) longjmp(reset, 1);
     return word;
 }
 
 #define LOG_STORE(word, value) (*before_store(&(word)) = (value))
-#define derrno_journal_recover_ c_recover
-#define derrno_journal_log_ c_log
-#define derrno_journal_crash_ c_crash
-#define derrno_journal_peek_ c_peek
-#define derrno_journal_confirm_ c_confirm
-#define derrno_journal_continue_ c_continue
-#define derrno_log_encode_ c_encode
+#define derrno_journal_recover c_recover
+#define derrno_journal_log c_log
+#define derrno_journal_crash c_crash
+#define derrno_journal_message c_message
+#define derrno_journal_date c_date
+#define derrno_journal_peek c_peek
+#define derrno_journal_confirm c_confirm
+#define derrno_journal_continue c_continue
+#define derrno_log_encode c_encode
 #include "../../../ffi/vendor/log.c"
-#undef derrno_journal_recover_
-#undef derrno_journal_log_
-#undef derrno_journal_crash_
-#undef derrno_journal_peek_
-#undef derrno_journal_confirm_
-#undef derrno_journal_continue_
-#undef derrno_log_encode_
+#undef derrno_journal_recover
+#undef derrno_journal_log
+#undef derrno_journal_crash
+#undef derrno_journal_message
+#undef derrno_journal_date
+#undef derrno_journal_peek
+#undef derrno_journal_confirm
+#undef derrno_journal_continue
+#undef derrno_log_encode
 
 #define CHECK(condition) \
     ((condition) ? (void)0 : (fprintf(stderr, "line %d: %s\n", __LINE__, #condition), abort()))
@@ -55,7 +56,8 @@ static struct events {
     bool corrupted;
 } events;
 static unsigned long operations, resets, frames;
-static bool may_move; // whether the operation logs a fatal event, which may move another record
+static enum { OTHER, CRASH, DATE, MESSAGE } kind; // of the current operation
+static uint32_t last_crash;
 
 static uint8_t next_byte(void) { return input < input_end ? *input++ : 0; }
 
@@ -74,28 +76,48 @@ static void log_event(void) {
     uint32_t args[5] = {1u + next_byte() % 31}, backtrace[DERRNO_MAX_BACKTRACE + 2];
     for (int i = 1; args[0] >> i != 0; i++) args[i] = next_number();
     struct derrno_event_ event = {.args = args};
-    event.code.table_domain = (uint8_t)(DERRNO_DOMAIN_BOOT + next_number());
+    event.status.table_domain = (uint8_t)(DERRNO_DOMAIN_BOOT + next_number());
     const uint32_t details = next_number();
-    event.code.context = (uint8_t)details;
-    event.code.facts = (uint16_t)(details >> 8);
-    event.code.native = (int32_t)next_number();
+    event.status.context = (uint8_t)details;
+    event.status.facts = (uint16_t)(details >> 8);
+    event.status.native = (int32_t)next_number();
     event.severity = next_byte() % 4;
     event.site = next_number();
     event.time = next_number();
     event.version = next_byte() < 16 ? next_number() : 7;
     event.image = next_byte() < 16 ? next_number() : 8;
     events.begun++;
-    may_move = event.severity == DERRNO_SEVERITY_FATAL;
-    if (may_move && next_byte() < 128) {
+    if (event.severity == DERRNO_SEVERITY_INFO && next_byte() < 64) {
+        kind = DATE;
+        event.status = derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_WALL_CLOCK);
+        event.site = 0;
+        c_date(in_c, slots, &event);
+        derrno_journal_date(in_rust, slots, &event);
+    } else if (event.severity == DERRNO_SEVERITY_FATAL && next_byte() < 128) {
+        kind = CRASH;
         const size_t length = next_byte() % (DERRNO_MAX_BACKTRACE + 3);
         for (size_t i = 0; i < length; i++) backtrace[i] = next_number();
-        c_crash(in_c, slots, &event, backtrace, length);
-        derrno_journal_crash_(in_rust, slots, &event, length ? backtrace : NULL, length);
+        last_crash = c_crash(in_c, slots, &event, backtrace, length);
+        CHECK(last_crash ==
+              derrno_journal_crash(in_rust, slots, &event, length ? backtrace : NULL, length));
     } else {
         c_log(in_c, slots, &event);
-        derrno_journal_log_(in_rust, slots, &event);
+        derrno_journal_log(in_rust, slots, &event);
     }
     events.completed++;
+}
+
+static void log_message(void) {
+    const size_t limit = next_byte() % 64;
+    const uint32_t before = log_get(in_c + LOG_LOGGED);
+    char text[64];
+    for (size_t i = 0; i < limit; i++) text[i] = (char)(next_byte() & 0xf8);
+    kind = MESSAGE;
+    events.begun += sizeof text / LOG_PIECE;
+    c_message(in_c, slots, last_crash, text, limit);
+    derrno_journal_message(in_rust, slots, last_crash, text, limit);
+    events.begun += log_get(in_c + LOG_LOGGED) - before - (uint32_t)(sizeof text / LOG_PIECE);
+    events.completed += log_get(in_c + LOG_LOGGED) - before;
 }
 
 // Peeks at the next frame in both journals and optionally confirms it. Returns whether there was a
@@ -104,15 +126,14 @@ static bool send(bool confirm) {
     struct derrno_record_ records[2];
     struct derrno_frame c, rust;
     const bool found = c_peek(in_c, slots, &records[0]);
-    CHECK(derrno_journal_peek_(in_rust, slots, &records[1]) == found);
+    CHECK(derrno_journal_peek(in_rust, slots, &records[1]) == found);
     if (!found) return false;
     CHECK(memcmp(&records[0], &records[1], sizeof records[0]) == 0);
     c_encode(&c, &records[0]);
-    derrno_log_encode_(&rust, &records[1]);
+    derrno_log_encode(&rust, &records[1]);
     CHECK(c.size == rust.size && c.size <= DERRNO_MAX_FRAME &&
           memcmp(c.bytes, rust.bytes, c.size) == 0);
-    CHECK(c.sequence_ == rust.sequence_ &&
-          memcmp(&c.bookmark, &rust.bookmark, sizeof c.bookmark) == 0);
+    CHECK(c.sequence_ == rust.sequence_);
     frames++;
 
     // A receiver counts a frame when it arrives, and ignores any duplicates.
@@ -122,27 +143,29 @@ static bool send(bool confirm) {
     events.confirmed = sequence + span;
 
     c_confirm(in_c, slots, c.sequence_ + !confirm);
-    derrno_journal_confirm_(in_rust, slots, c.sequence_ + !confirm);
+    derrno_journal_confirm(in_rust, slots, c.sequence_ + !confirm);
     return true;
 }
 
 static void recover(void) {
     c_recover(in_c, slots);
-    derrno_journal_recover_(in_rust, slots);
+    derrno_journal_recover(in_rust, slots);
 }
 
 static void operate(uint8_t choice) {
-    if (choice < 170) {
+    if (choice < 8) {
+        log_message();
+    } else if (choice < 170) {
         log_event();
     } else if (choice < 240) {
         send(choice % 3 != 0);
     } else if (choice < 248) {
         recover();
     } else if (choice < 255) {
-        struct derrno_bookmark bookmark;
-        for (size_t i = 0; i < sizeof bookmark; i++) bookmark.bytes[i] = next_byte();
-        c_continue(in_c, slots, &bookmark);
-        derrno_journal_continue_(in_rust, slots, &bookmark);
+        const uint16_t boot = (uint16_t)next_number();
+        const uint32_t sequence = next_number();
+        c_continue(in_c, slots, boot, sequence);
+        derrno_journal_continue(in_rust, slots, boot, sequence);
     } else {
         const size_t word = (next_byte() + 256u * (next_byte() % 2)) % (bytes / 4);
         in_rust[word] = in_c[word] = next_number();
@@ -164,7 +187,7 @@ static void operate_until_reset(uint8_t choice) {
 
     // Do a trial run to find out what state the journal would be in if the operation completed.
     const struct events events_before = events;
-    may_move = false;
+    kind = OTHER;
     kept_before = kept();
     operate(choice);
     kept_if_completed = kept();
@@ -174,23 +197,19 @@ static void operate_until_reset(uint8_t choice) {
     free(saved);
     input = start;
 
-    stores_until_reset = 1 + operations % (may_move ? 73 : 23);
+    stores_until_reset = 1 + operations % (kind == OTHER ? 23 : 73);
     if (setjmp(reset) == 0) {
         operate(choice);
         stores_until_reset = 0;
         return;
     }
     resets++;
-    // A record that is being moved is in neither slot just before its new `meta` is stored.
-    const ptrdiff_t at = interrupted - (in_c + LOG_SLOTS);
-    const bool is_moved = may_move && at >= 0 && at % LOG_SLOT_WORDS == LOG_META &&
-                          *interrupted == 0 && previous != interrupted + LOG_CHECK;
-    const uint32_t in_transit = is_moved ? LOG_COUNT(interrupted) : 0;
     memcpy(in_rust, in_c, bytes);
     recover();
     // The old record is evicted before the new one is fully written, so one event may be missing.
-    CHECK(events.corrupted || kept() == kept_before || kept() == kept_if_completed ||
-          kept() + 1 + in_transit == kept_if_completed);
+    // A date or a message writes several records, so only the final count is checked for them.
+    CHECK(events.corrupted || kind == DATE || kind == MESSAGE || kept() == kept_before ||
+          kept() == kept_if_completed || kept() + 1 == kept_if_completed);
 }
 
 void compare_loggers(const uint8_t *data, size_t size);

@@ -13,9 +13,10 @@ use derrno_tests::random::Random;
 use derrno_tests::workspace::read;
 
 mod crashes;
+mod dates;
 
 /// The number of words before the first slot, and in each slot.
-const HEADER: usize = 103;
+const HEADER: usize = 107;
 const SLOT: usize = 15;
 
 const fn code(native: i32) -> Status {
@@ -298,22 +299,23 @@ fn busy() -> Memory<6> {
                 .with_signed(0b1010),
         );
         match severity {
-            Severity::FATAL => journal.log_crash(
-                &Event {
-                    firmware: Firmware {
-                        version: 7,
-                        image: 0xfeed_c0de,
+            Severity::FATAL => {
+                _ = journal.log_crash(
+                    &Event {
+                        firmware: Firmware {
+                            version: 7,
+                            image: 0xfeed_c0de,
+                        },
+                        ..event
                     },
-                    ..event
-                },
-                &[0x800_0201, 0x800_0301],
-            ),
+                    &[0x800_0201, 0x800_0301],
+                )
+            }
             _ => journal.log(&event),
         }
     }
     journal.confirm(journal.peek().unwrap().sequence);
     journal.recover();
-    journal.set_image(0xfeed_c0de);
     journal.log(&Event::new(
         code(-6),
         Severity::ERROR,
@@ -432,10 +434,10 @@ fn a_lost_event_counter_is_rebuilt_from_the_records() {
     assert_eq!(summary(&drain(journal)), [(1, 1, 0), (2, 1, 0)]);
 }
 
-/// The snapshot represents journals on devices in the field. If this test fails, fix the code, not
-/// the snapshot.
+/// The snapshot represents journals on devices in the field. If it has to change, so does the
+/// version in the magic numbers.
 #[test]
-fn a_journal_written_by_the_first_release_is_still_read() {
+fn the_layout_does_not_change_within_a_version() {
     let text = read("tests/data/snapshots/journal.txt");
     let golden: Vec<_> = text
         .split_whitespace()
@@ -512,23 +514,14 @@ fn garbage_becomes_an_empty_journal_and_is_harmless_before_that() {
 fn journals_are_found_anywhere_in_a_dump() {
     let (journal, expected) = (bytes(&image(&busy())), drain(busy().raw()));
     // The magic numbers also occur in the firmware's code.
-    let literals = bytes(&[0x6e72_7264, 0x9a4c_31e7, 0x2000_0000, 16, 0x9e37_79b1]);
+    let literals = bytes(&[0x6e72_7201, 0x9a4c_3101, 0x2000_0000, 16, 0x9e37_79b1]);
     let dumps = dump::find(&[&[0xff; 3], &literals[..], &journal, &[0; 64], &journal].concat());
     assert_eq!(
         dumps.iter().map(|dump| dump.offset).collect::<Vec<_>>(),
         [23, 23 + journal.len() + 64]
     );
     for dump in dumps {
-        assert_eq!(
-            (
-                dump.slots,
-                dump.boot,
-                dump.image,
-                dump.corrupt,
-                dump.truncated
-            ),
-            (6, 42, 0xfeed_c0de, 0, false)
-        );
+        assert_eq!((dump.slots, dump.corrupt, dump.truncated), (6, 0, false));
         assert_eq!(dump.records, expected);
     }
     for len in 0..journal.len() {
@@ -618,8 +611,16 @@ fn the_macros_log_to_the_declared_journal() {
 }
 
 #[test]
-fn a_dump_has_no_image_id_until_the_current_boot_has_logged_one() {
-    let memory = busy();
-    booted(&memory);
-    assert_eq!(dump::find(&bytes(&image(&memory)))[0].image, 0);
+fn a_journal_of_another_version_is_recognized_but_not_read() {
+    let mut other = image(&busy());
+    assert_eq!(dump::other_version(&bytes(&other)), None);
+    other[..2].iter_mut().for_each(|magic| *magic += 1);
+    assert_eq!(
+        (
+            dump::find(&bytes(&other)),
+            dump::other_version(&bytes(&other))
+        ),
+        (vec![], Some(2))
+    );
+    assert_eq!(drain(booted(&load::<6>(&other))), []);
 }

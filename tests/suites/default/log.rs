@@ -33,10 +33,11 @@ fn largest() -> Record {
         last_boot: u16::MAX,
         sequence: max,
         dropped: max,
-        firmware: Some(Firmware {
+        firmware: Firmware {
             version: max,
             image: max,
-        }),
+        },
+        is_fatal: true,
         backtrace: Backtrace::new(&[max, 0xf000_0000].repeat(6)),
         ..record
     }
@@ -55,11 +56,9 @@ fn specified(record: &Record) -> Vec<u8> {
     }
     field!(3, code.details() != 0, code.details());
     field!(4, record.site != 0, record.site);
-    field!(
-        5,
-        (record.sequence, record.boot) != (0, 0),
-        (record.sequence, record.boot)
-    );
+    let Firmware { version, image } = record.firmware;
+    let origin = (record.sequence, record.boot, version, image);
+    field!(5, origin != (0, 0, 0, 0), origin);
     field!(
         6,
         record.count != 1,
@@ -69,8 +68,7 @@ fn specified(record: &Record) -> Vec<u8> {
     for arg in record.args.iter() {
         optional = postcard::to_extend(arg, optional).unwrap();
     }
-    let Firmware { version, image } = record.firmware.unwrap_or_default();
-    field!(16, record.firmware.is_some(), (version, image));
+    field!(16, record.is_fatal, ());
     for pair in [&[0], &*record.backtrace].concat().windows(2) {
         shape += 1 << 17;
         optional = postcard::to_extend(&(pair[0] ^ pair[1]), optional).unwrap();
@@ -79,7 +77,7 @@ fn specified(record: &Record) -> Vec<u8> {
     let head = postcard::to_extend(
         &(
             shape,
-            code.table_domain().number(),
+            u16::from(code.table_domain().number()),
             code.native(),
             record.time,
         ),
@@ -109,6 +107,26 @@ fn a_record_is_postcard_and_a_frame_is_cobs_with_a_crc() {
         assert_eq!(Record::from_frame(&frame[1..frame.len() - 1]), Ok(record));
     }
     assert_eq!(largest().to_frame().len(), MAX_FRAME);
+}
+
+#[test]
+fn fields_from_a_later_version_are_skipped_in_a_frame_and_in_a_postcard_message() {
+    /// The longest record that a frame may hold in any version.
+    const MAX_RECORD: usize = 130;
+    for (record, extra) in records().step_by(10).zip((0..32_u32).cycle()) {
+        let bytes = specified(&record);
+        let (shape, fields) = postcard::take_from_bytes::<u32>(&bytes).unwrap();
+        let mut future = postcard::to_extend(&(shape | extra << 21), Vec::new()).unwrap();
+        future.extend(fields);
+        for field in 0..extra {
+            future = postcard::to_extend(&(field << field), future).unwrap();
+        }
+        if future.len() <= MAX_RECORD {
+            assert_eq!(Record::from_frame(&framed(&future)), Ok(record));
+        }
+        future.push(42);
+        assert_eq!(postcard::from_bytes(&future), Ok((record, 42_u8)));
+    }
 }
 
 #[test]
@@ -165,7 +183,7 @@ fn bit_flip_or_truncation_never_yields_another_record() {
 
 #[test]
 fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
-    let cases: [(&[u8], FrameError); 11] = [
+    let cases: [(&[u8], FrameError); 12] = [
         (&[], FrameError::Corrupt),
         (&[0, 9, 1], FrameError::Corrupt), // no timestamp
         (&[5, 9, 1, 1, 1, 2, 3, 4, 5], FrameError::Corrupt), // five arguments
@@ -179,9 +197,10 @@ fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
             FrameError::Corrupt,
         ),
         (&[0x40, 9, 1, 1, 1, 2, 3], FrameError::Corrupt), // a merged record with a count of 1
-        (&[0xff, 0xff, 0x7f, 9, 1, 1], FrameError::Corrupt), // the highest shape of this version
+        (&[0xff, 0xff, 0xff, 0x1f, 9, 1, 1], FrameError::Corrupt), // the highest shape
         (&[0x80, 2, 9, 1, 1], FrameError::Corrupt),       // a sign without an argument
-        (&[0x80, 0x80, 0x80, 1, 9, 1, 1], FrameError::NewerVersion),
+        (&[0x80, 0x80, 0x80, 1, 9, 1, 1], FrameError::Corrupt), // a later field is missing
+        (&[0x80, 0x80, 0x80, 0x20, 9, 1, 1], FrameError::NewerVersion),
         (&[0xff; 100], FrameError::Corrupt),
     ];
     for (payload, error) in cases {
@@ -200,7 +219,7 @@ fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
         Err(FrameError::Corrupt),
         "a trailing byte"
     );
-    let long_and_newer = [&[0x80, 0x80, 0x80, 1][..], &[1; 126]].concat();
+    let long_and_newer = [&[0x80, 0x80, 0x80, 0x20][..], &[1; 126]].concat();
     assert_eq!(
         Record::from_frame(&framed(&long_and_newer)),
         Err(FrameError::NewerVersion)
@@ -258,6 +277,12 @@ fn the_tracker_reports_gaps_duplicates_and_restarts() {
         (plain, Arrival::InOrder),
         (record(0, 0, 10), Arrival::Duplicate),
         (record(15, 0, 1), Arrival::Gap { missing: 5 }),
+        (record(12, 0, 2), Arrival::Late { recovered: 2 }),
+        (record(15, 0, 1), Arrival::Duplicate),
+        (record(14, 0, 1), Arrival::Late { recovered: 1 }),
+        (record(10, 1, 1), Arrival::Late { recovered: 2 }),
+        (record(12, 0, 2), Arrival::Duplicate),
+        (record(16, 0, 1), Arrival::InOrder),
         (record(0, 0, 1), Arrival::Restart { missing: 0 }),
         (record(1, 0, 99), Arrival::InOrder),
         (record(2, 0, 1), Arrival::Restart { missing: 2 }),
@@ -267,7 +292,7 @@ fn the_tracker_reports_gaps_duplicates_and_restarts() {
                 missing: u32::MAX - 9,
             },
         ),
-        (record(0, 0, 1), Arrival::Restart { missing: 0 }), // not a gap of 9
+        (record(0, 0, 1), Arrival::Late { recovered: 1 }), // not a gap of 9
     ] {
         assert_eq!(tracker.track(&record), arrival, "{record:?}");
     }
@@ -290,6 +315,7 @@ fn the_logger_agrees_with_the_table_of_the_boot_domain() {
     }
     for (code, severity) in [
         (boot::JOURNAL_LOST, Severity::ERROR),
+        (boot::FLASH_DEFECT, Severity::ERROR),
         (boot::WALL_CLOCK, Severity::INFO),
     ] {
         assert_eq!(boot::classify(code.native()).severity(), severity);

@@ -73,9 +73,9 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
     assert_eq!(
         records.iter().take(8).map(summary).collect::<Vec<_>>(),
         [
-            (45, 3, vec![7, 0x0403_0201]),
-            (45, 21, vec![]),    // a pin reset should have found a journal
-            (45, 1, vec![7, 0]), // not a reset reason
+            (45, 3, vec![]),
+            (45, 21, vec![]), // a pin reset should have found a journal
+            (45, 1, vec![]),  // not a reset reason
             (17, 5, vec![-1, 97, 4, 1]),
             (17, 2, vec![1]),
             (45, 22, vec![4_000_000_000]),
@@ -84,13 +84,9 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
         ]
     );
     assert_eq!(records[4].status, errno::from_connect(2));
-    assert_eq!(
-        (records[0].boot, records[0].sequence),
-        (10, 100),
-        "the bookmark"
-    );
+    assert_eq!(records[0].firmware.image, 0x0403_0201);
     assert_eq!((records[6].site, records[7].site), (0x100, 0x200));
-    assert_eq!(records[7].firmware.unwrap().version, 7);
+    assert!(records.iter().all(|record| record.firmware.version == 7));
     assert_eq!(
         records
             .iter()

@@ -51,7 +51,7 @@ pub(crate) struct Decode {
     /// The firmware's ELF file, or a directory of them, for source lines, backtraces and the names
     /// of custom codes (may be repeated)
     ///
-    /// Each boot is decoded with the file that matches its image ID, and with no other.
+    /// Each record is decoded with the file that matches its image ID, and with no other.
     #[arg(long, value_name = "PATH")]
     elf: Vec<PathBuf>,
     /// Use the ELF file even where the log has no image ID, and mark the results with `?`
@@ -137,7 +137,7 @@ impl<W: Write> Decoder<W> {
 
     /// Prints everything that has been read.
     fn flush(&mut self) -> io::Result<()> {
-        self.timeline.flush(&mut self.printer)?;
+        self.timeline.flush(&mut self.totals, &mut self.printer)?;
         self.printer.out.flush()
     }
 
@@ -169,7 +169,6 @@ impl<W: Write> Decoder<W> {
         for journal in &journals {
             self.flush()?;
             self.timeline = Timeline::default();
-            self.timeline.dumped_image = Some((journal.boot, journal.image));
             self.totals.corrupt_slots += journal.corrupt as u64;
             self.totals.truncated_journals += u64::from(journal.truncated);
             journal
@@ -221,15 +220,23 @@ fn decode_device(args: &Decode, images: Images) -> Outcome {
     };
     decoder.printer.keep_credentials = args.keep_credentials;
     decoder.printer.is_verbose = args.verbose;
-    let counts = if args.ram {
-        if decoder.ram(&read_image(input).map_err(failed)?)? == 0 {
+    let counts = if args.ram || args.flash {
+        let image = read_image(input).map_err(failed)?;
+        let (counts, is_found) = match args.ram {
+            true => (Counts::default(), decoder.ram(&image)? > 0),
+            false => (decoder.flash(&image)?, decoder.totals.records > 0),
+        };
+        if !is_found && let Some(version) = dump::other_version(&image) {
+            return Err(Failure::Unknown(format!(
+                "{name}: the log has layout version {version}; use the firmware's version of derrno"
+            )));
+        }
+        if !is_found && args.ram {
             return Err(Failure::Unknown(format!(
                 "{name}: the dump contains no journal"
             )));
         }
-        Counts::default()
-    } else if args.flash {
-        decoder.flash(&read_image(input).map_err(failed)?)?
+        counts
     } else {
         read_stream(input, len, &mut decoder, failed)?
     };

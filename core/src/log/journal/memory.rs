@@ -1,22 +1,49 @@
-//! The memory layout of a journal, which is specified in WIRE.md and must never change.
+//! The memory layout of a journal, which is specified in WIRE.md. Change `FORMAT` with it.
 
 use core::sync::atomic::{AtomicU32, Ordering, compiler_fence};
 
 use crate::log::args::MAX_ARGS;
+use crate::log::record::Firmware;
 use crate::status::Status;
+use crate::vocabulary::Severity;
 
 /// The maximum number of slots in a journal.
 pub const MAX_SLOTS: usize = 255;
 
-pub(in crate::log) const MAGIC: [u32; 2] = [0x6e72_7264, 0x9a4c_31e7];
+/// The version of the layout. It is the low byte of both magic numbers, so firmware with another
+/// layout starts a new journal.
+pub(in crate::log) const FORMAT: u8 = 1;
+pub(in crate::log) const MAGIC: [u32; 2] =
+    [0x6e72_7200 | FORMAT as u32, 0x9a4c_3100 | FORMAT as u32];
 
 const MULTIPLIER: u32 = 0x9e37_79b1;
 
 /// The fields of a slot's `meta` word: the level, then the types of the arguments, then the
 /// event's ordinal.
 pub(super) const LEVEL_BITS: u32 = 3;
-pub(super) const LEVEL_MASK: u32 = (1 << LEVEL_BITS) - 1;
+pub(in crate::log) const LEVEL_MASK: u32 = (1 << LEVEL_BITS) - 1;
 pub(super) const ORDER_SHIFT: u32 = 8;
+
+/// Returns the level of an event, which decides what a full journal or store keeps. Level 0 marks a
+/// free slot.
+#[inline(always)]
+pub(in crate::log) const fn level(severity: Severity) -> u32 {
+    severity.number() as u32 + 1
+}
+
+pub(in crate::log) const INFO: u32 = level(Severity::INFO);
+pub(in crate::log) const FATAL: u32 = level(Severity::FATAL);
+/// A crash outranks its own message, whose level is `FATAL`.
+pub(in crate::log) const CRASH: u32 = FATAL + 1;
+/// A date that other records depend on outranks all of them.
+pub(in crate::log) const DATE: u32 = CRASH + 1;
+
+/// Returns whether a level is that of a fatal event.
+#[inline(always)]
+#[must_use]
+pub const fn is_fatal(level: u32) -> bool {
+    matches!(level, FATAL | CRASH)
+}
 
 /// A slot's `tally` word holds the mask of varied arguments, and above it the number of events.
 pub(super) const COUNT_SHIFT: u32 = 4;
@@ -83,7 +110,7 @@ impl Counter {
     }
 }
 
-/// The part of a journal that precedes its slots: 103 words. Every bit pattern is valid.
+/// The part of a journal that precedes its slots: 107 words. Every bit pattern is valid.
 #[derive(Debug)]
 #[repr(C)]
 pub struct Header {
@@ -99,7 +126,8 @@ pub struct Header {
     pub(super) dropped: Word,
     pub(super) sequence: Word,
     pub(super) seal: Word,
-    pub(super) image: Word,
+    /// See `ReadGuard`. The journal itself does not use these words.
+    pub(super) guard: [Word; 5],
     /// Each holds the `meta` of a crash, the length of its backtrace, the addresses and a checksum.
     pub(super) traces: [Slot; TRACES],
 }
@@ -119,7 +147,7 @@ impl Header {
             dropped: Word::new(),
             sequence: Word::new(),
             seal: Word::new(),
-            image: Word::new(),
+            guard: [const { Word::new() }; 5],
             traces: [const { Slot::new() }; TRACES],
         }
     }
@@ -144,9 +172,10 @@ impl Header {
         }
         fill(&self.undo, next);
         self.outbox.fill(next);
-        for word in [&self.dropped, &self.sequence, &self.seal, &self.image] {
+        for word in [&self.dropped, &self.sequence, &self.seal] {
             word.set(next());
         }
+        fill(&self.guard, next);
         self.traces.iter().for_each(|trace| trace.fill(next));
     }
 
@@ -218,6 +247,14 @@ impl Slot {
     #[inline(always)]
     pub(super) fn count(&self) -> u32 {
         self.get(TALLY) >> COUNT_SHIFT
+    }
+
+    #[inline(always)]
+    pub(super) fn firmware(&self) -> Firmware {
+        Firmware {
+            version: self.get(VERSION),
+            image: self.get(IMAGE),
+        }
     }
 
     /// Computes the checksum of the slot with the given `meta` word.
@@ -292,7 +329,7 @@ impl Checksum {
 }
 
 /// The memory of a journal with `N` slots, where `N` is 1 to [`MAX_SLOTS`]. It occupies
-/// `412 + 60 * N` bytes.
+/// `428 + 60 * N` bytes.
 ///
 /// `journal!` declares one for you. Every bit pattern is valid, so it can be placed in RAM that the
 /// startup code does not initialize.

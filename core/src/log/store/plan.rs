@@ -1,7 +1,7 @@
 //! Chooses the records that a compaction keeps.
 
 use crate::log::entry::{Entry, MIN_RECORD_CELLS};
-use crate::vocabulary::Severity;
+use crate::log::journal::memory::{DATE, INFO, is_fatal};
 
 /// The maximum number of cells to keep, which bounds the RAM and the time that a compaction takes.
 const MAX_BUDGET: usize = 128;
@@ -16,13 +16,15 @@ pub(super) struct Cause {
     /// The cells at which the first and the last of the records start.
     pub(super) first: u16,
     pub(super) last: u16,
-    severity: u16,
-    cells: u16,
+    /// The boot of the first event.
+    boot: u16,
+    level: u8,
+    cells: u8,
 }
 
 impl Cause {
-    fn is_fatal(&self) -> bool {
-        self.severity == u16::from(Severity::FATAL.number())
+    fn level(&self) -> u32 {
+        self.level.into()
     }
 }
 
@@ -50,7 +52,8 @@ impl Plan {
             hash: 0,
             first: 0,
             last: 0,
-            severity: 0,
+            boot: 0,
+            level: 0,
             cells: 0,
         }; CAPACITY],
     };
@@ -71,8 +74,9 @@ impl Plan {
                 hash,
                 first: at as u16,
                 last,
-                severity: entry.severity().into(),
-                cells: entry.cells() as u16,
+                boot: entry.first_boot(),
+                level: entry.level() as u8,
+                cells: entry.cells() as u8,
             };
             self.len += 1;
         }
@@ -107,19 +111,24 @@ impl Plan {
         self.causes.get(self.len.wrapping_sub(1))
     }
 
-    /// Numbers the merged record of the [next](Self::next) cause, and removes that cause. The last
-    /// record reports the evicted events as dropped.
+    /// Numbers the merged record of the [next](Self::next) cause. The last record reports the
+    /// evicted events as dropped.
     #[inline(never)]
-    pub(super) fn finish(&mut self, merged: &mut Entry) {
-        self.len -= 1;
-        let span = if self.len == 0 {
+    pub(super) fn number(&self, merged: &mut Entry) {
+        let span = if self.len == 1 {
             self.events
         } else {
             merged.span()
         };
         merged.renumber(self.sequence, span);
-        self.sequence = self.sequence.wrapping_add(span);
-        self.events = self.events.wrapping_sub(span);
+    }
+
+    /// Removes the next cause, whose record has been written.
+    #[inline(never)]
+    pub(super) fn finish(&mut self, written: &Entry) {
+        self.len -= 1;
+        self.sequence = written.next_sequence();
+        self.events = self.events.wrapping_sub(written.span());
     }
 }
 
@@ -128,16 +137,32 @@ fn victim(causes: &[Cause], budget: usize) -> Option<usize> {
     let (mut total, mut fatal) = (0, 0);
     for cause in causes {
         total += usize::from(cause.cells);
-        if cause.is_fatal() {
+        if is_fatal(cause.level()) {
             fatal += usize::from(cause.cells);
         }
     }
     // A crash loop with ever-changing addresses must not displace everything else.
     let evicts_fatal = fatal > budget / 2;
-    let (mut found, mut lowest) = (0, u32::MAX);
+    let (mut found, mut lowest, mut is_newest_date) = (0, u32::MAX, true);
     for (index, cause) in causes.iter().enumerate() {
-        let value = u32::from(cause.severity) << 16 | u32::from(cause.last);
-        if cause.is_fatal() == evicts_fatal && value < lowest {
+        let mut rank = cause.level();
+        if rank == DATE {
+            let depends = |other: &Cause| other.level() != DATE && other.boot == cause.boot;
+            // Records that are not yet saved may depend on the newest date, and those that are not
+            // yet added on the oldest.
+            let is_needed = is_newest_date
+                || causes.get(index + 1).is_none_or(depends)
+                || causes.get(index.wrapping_sub(1)).is_some_and(depends);
+            if !is_needed {
+                rank = INFO;
+            }
+            is_newest_date = false;
+        }
+        if !(evicts_fatal && is_fatal(rank)) {
+            rank += DATE;
+        }
+        let value = rank << u16::BITS | u32::from(cause.last);
+        if value < lowest {
             (found, lowest) = (index, value);
         }
     }

@@ -15,7 +15,7 @@ static volatile int32_t native;
 static volatile uint32_t argument = 1000;
 static struct derrno_frame frame;
 static struct derrno_record_ record = {
-    .code = {DERRNO_DOMAIN_ZOOKEEPER, 0, 0, -101}, .time = 100000, .count = 1, .args = {1, 1000}};
+    .status = {DERRNO_DOMAIN_ZOOKEEPER, 0, 0, -101}, .time = 100000, .count = 1, .args = {1, 1000}};
 
 __attribute__((noipa)) void bench_start(void) {}
 __attribute__((noipa)) void bench_stop(void) {}
@@ -30,7 +30,7 @@ __attribute__((noipa)) static void measure(const char *name, void (*work)(void))
 }
 
 static void nothing(void) {}
-static void encode(void) { derrno_log_encode_(&frame, &record); }
+static void encode(void) { derrno_log_encode(&frame, &record); }
 __attribute__((noipa)) static void log_event(void) {
     DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, native), argument);
 }
@@ -41,7 +41,7 @@ static void peek(void) { derrno_log_peek(&frame); }
 static void confirm(void) { derrno_log_confirm(&frame); }
 static void recover(void) {
     const uint32_t state = DERRNO_LOCK();
-    derrno_journal_recover_(derrno_journal, 16);
+    derrno_journal_recover(derrno_journal, 16);
     DERRNO_UNLOCK(state);
 }
 
@@ -52,6 +52,8 @@ int main(void) {
     record.site = 0x4321;
     record.sequence = 1000;
     record.boot = 3;
+    record.version = 7;
+    record.image = 0xfeedc0de;
     measure("frame from a journal\n", encode);
 
     measure("recover\n", recover);

@@ -14,13 +14,11 @@ DERRNO_FAULT_HANDLER(HardFault_Handler);
 DERRNO_WATCHDOG_HANDLER(NMI_Handler);
 
 static volatile int32_t input;
-struct derrno_bookmark bookmark;
 struct derrno_flash flash;
 
 int main(void) {
     struct derrno_frame frame;
     derrno_log_boot(input, 1, board_build_id);
-    derrno_log_continue(&bookmark);
     DERRNO_LOG(CODE, input);
     if (input == 0) DERRNO_LOG_PANIC();
     while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size))

@@ -32,7 +32,7 @@ fn a_fatal_record_keeps_its_version_in_a_full_journal_and_after_an_update() {
         crash(&journal, 0x100);
     }
     flood(&started(&memory, 9), 20);
-    let kept = |record: &Record| (record.firmware.unwrap().version, record.backtrace.len());
+    let kept = |record: &Record| (record.firmware.version, record.backtrace.len());
     let kept: Vec<_> = drain(memory.raw()).iter().map(kept).collect();
     assert_eq!(kept, [(7, 0), (7, 12), (8, 0), (8, 12)]);
 }
@@ -42,7 +42,7 @@ fn a_crash_before_the_reset_record_is_not_blamed_on_the_previous_firmware() {
     let memory = Memory::<1>::new();
     started(&memory, 7);
     crash(&Journal::new(&memory, || 0), 0x100);
-    assert_eq!(drain(memory.raw())[0].firmware, Some(Firmware::default()));
+    assert_eq!(drain(memory.raw())[0].firmware, Firmware::default());
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn a_crash_after_an_overrun_survives_and_the_loss_is_reported() {
                 .iter()
                 .find(|record| record.site == 0x100)
                 .expect(&case);
-            assert_eq!(fault.firmware.expect(&case).version, 7);
+            assert_eq!(fault.firmware.version, 7);
             assert_eq!(*fault.backtrace, [0x100; 12], "{case}");
             // An overrun that destroys the counters but spares a magic number is not detected.
             if (1..20).contains(&overrun.start) {
@@ -113,18 +113,51 @@ fn a_missing_journal_is_reported_unless_the_reset_explains_it() {
 }
 
 #[test]
-fn shrinking_keeps_the_fatal_records_and_counts_the_rest() {
-    for events in 0..40 {
-        let memory = Memory::<16>::new();
+fn every_record_names_its_firmware() {
+    let memory = Memory::<4>::new();
+    for version in [7, 8] {
+        flood(&started(&memory, version), 2);
+    }
+    let versions = Vec::from_iter(drain(memory.raw()).iter().map(|it| it.firmware.version));
+    assert_eq!(versions, [7, 7, 8, 8]);
+}
+
+/// Logs a fault with a message of three pieces, each filled with one letter.
+fn crash_with_message(journal: &Journal<'_>, site: u32, letters: &[u8; 3]) {
+    let crash = journal.log_crash(Status::from_code(boot::FAULT), site, Args::new([]), &[]);
+    journal.log_message(crash, letters.map(|letter| [letter; 16]).as_flattened());
+}
+
+/// Returns `!` for each crash, and the letter of each piece.
+fn letters(records: &[Record]) -> String {
+    let fatal = records.iter().filter(|record| record.is_fatal);
+    fatal
+        .map(|record| {
+            record
+                .message_piece()
+                .map_or('!', |(_, bytes)| bytes[15].into())
+        })
+        .collect()
+}
+
+#[test]
+fn a_message_outlasts_errors_and_repeats_and_is_not_shared_with_another_crash() {
+    let memory = Memory::<9>::new();
+    for (site, text) in [(1, b"abc"), (1, b"xyz"), (2, b"abd")] {
+        crash_with_message(&started(&memory, 7), site, text);
+    }
+    flood(&started(&memory, 7), 20);
+    assert_eq!(letters(&drain(memory.raw())), "!cba!dba");
+}
+
+#[test]
+fn a_message_gives_way_to_crashes_starting_at_its_end() {
+    for (crashes, expected) in [(0, "!ba"), (1, "!a!"), (2, "!!!")] {
+        let memory = Memory::<3>::new();
         let journal = started(&memory, 7);
-        flood(&journal, events);
-        crash(&journal, 0x100);
-        flood(&journal, events);
-        journal.log(code(-1), Severity::FATAL, 0x200, Args::new([]));
-        let records = drain(booted(&load::<2>(&image(&memory))));
-        assert_eq!((records[0].site, records[1].site), (0x100, 0x200));
-        assert_eq!(*records[0].backtrace, [0x100; 12]);
-        assert_eq!(records[1].next_sequence(), 2 * events as u32 + 3);
+        crash_with_message(&journal, 9, b"abc");
+        (0..crashes).for_each(|site| crash(&journal, site));
+        assert_eq!(letters(&drain(memory.raw())), expected);
     }
 }
 

@@ -27,7 +27,7 @@ fn headers() -> String {
             "void derrno_journal_",
             "bool derrno_journal_",
             "uint32_t derrno_journal_",
-            "void derrno_log_encode_",
+            "void derrno_log_encode",
             "#define DERRNO_JOURNAL_",
         ];
         in_prototype |= is_linked.iter().any(|start| line.starts_with(start));

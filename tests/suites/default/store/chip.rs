@@ -28,7 +28,36 @@ pub(super) enum Tear {
 type Outcome = Result<(), NorFlashErrorKind>;
 const FAILED: Outcome = Err(NorFlashErrorKind::Other);
 
+/// The result of a read that raises an exception. The drivers turn it into a reset.
+pub(super) const FAULT: Outcome = Err(NorFlashErrorKind::OutOfBounds);
+
+/// Unwinds to the test, as a fault handler would reset the device.
+pub(super) fn reset() -> ! {
+    std::panic::resume_unwind(Box::new(FAULT))
+}
+
+/// A bit that neither a write nor an erase changes.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Stuck {
+    pub(super) bit: usize,
+    pub(super) value: bool,
+    /// Whether the driver reports the writes that the bit spoils.
+    pub(super) is_noticed: bool,
+}
+
 pub(super) struct Chip {
+    pub(super) stuck: Option<Stuck>,
+    /// The number of writes that the stuck bit has spoiled.
+    pub(super) spoiled: usize,
+    /// Whether writes are ignored.
+    pub(super) is_protected: bool,
+    /// Whether reading a unit faults after an operation on it was interrupted.
+    pub(super) has_ecc: bool,
+    /// The offset of a unit whose reads always fault.
+    pub(super) broken: Option<usize>,
+    is_torn: Vec<bool>,
+    /// Whether the power has failed during a write, so that reading it back fails too.
+    is_off: bool,
     pub(super) bytes: Vec<u8>,
     pub(super) erased_value: u8,
     /// The number of writes and page erases before one is interrupted, and how it ends.
@@ -47,6 +76,13 @@ pub(super) struct Chip {
 impl Chip {
     pub(super) fn new(size: usize) -> Chip {
         Chip {
+            stuck: None,
+            spoiled: 0,
+            is_protected: false,
+            has_ecc: false,
+            broken: None,
+            is_torn: vec![false; size / UNIT],
+            is_off: false,
             bytes: vec![0xff; size],
             erased_value: 0xff,
             cut: None,
@@ -63,10 +99,17 @@ impl Chip {
         self.bytes.drain(..half);
         self.erases.drain(..half / PAGE);
         self.is_writable.drain(..half / UNIT);
+        self.is_torn.drain(..half / UNIT);
     }
 
     pub(super) fn read(&mut self, at: usize, bytes: &mut [u8]) -> Outcome {
         assert_aligned(at, bytes);
+        if std::mem::take(&mut self.is_off) {
+            return FAILED;
+        }
+        if self.has_ecc && self.is_torn[at / UNIT] || self.broken == Some(at) {
+            return FAULT;
+        }
         self.good_reads = self.good_reads.wrapping_sub(1);
         if self.good_reads == usize::MAX {
             return FAILED;
@@ -77,6 +120,9 @@ impl Chip {
 
     pub(super) fn write(&mut self, at: usize, bytes: &[u8]) -> Outcome {
         assert_aligned(at, bytes);
+        if self.is_protected {
+            return Ok(());
+        }
         let units = at / UNIT..(at + bytes.len()) / UNIT;
         assert!(
             !self.is_writable[units.clone()].contains(&false),
@@ -87,6 +133,13 @@ impl Chip {
             .iter()
             .all(|b| *b == self.erased_value);
         self.is_writable[units].fill(is_untouched);
+        self.is_off = outcome.is_err() && !self.is_silent;
+        if self.stick() {
+            self.spoiled += 1;
+            if self.stuck.is_some_and(|stuck| stuck.is_noticed) {
+                return FAILED;
+            }
+        }
         if self.is_silent { Ok(()) } else { outcome }
     }
 
@@ -95,7 +148,17 @@ impl Chip {
         self.erases[at / PAGE] += 1;
         let outcome = self.change(at, &[self.erased_value; PAGE]);
         self.is_writable[at / UNIT..][..PAGE / UNIT].fill(outcome.is_ok());
+        self.stick();
         outcome
+    }
+
+    /// Restores the stuck bit, and returns whether it had changed.
+    fn stick(&mut self) -> bool {
+        self.stuck.is_some_and(|Stuck { bit, value, .. }| {
+            let is_changed = (self.bytes[bit / 8] >> (bit % 8) & 1 != 0) != value;
+            self.bytes[bit / 8] ^= u8::from(is_changed) << (bit % 8);
+            is_changed
+        })
     }
 
     fn change(&mut self, at: usize, new: &[u8]) -> Outcome {
@@ -103,8 +166,10 @@ impl Chip {
         let Some((_, tear)) = self.cut.take_if(|(left, _)| *left == 0) else {
             self.cut = self.cut.map(|(left, tear)| (left - 1, tear));
             old.copy_from_slice(new);
+            self.is_torn[at / UNIT..][..new.len() / UNIT].fill(false);
             return Ok(());
         };
+        let before = old.to_vec();
         let last = (0..new.len()).rfind(|i| old[*i] != new[*i]);
         for (i, byte) in old.iter_mut().enumerate() {
             let bits = *byte ^ new[i];
@@ -115,6 +180,11 @@ impl Chip {
                 Tear::AllButOneBit if Some(i) == last => bits & (bits - 1),
                 _ => bits,
             };
+        }
+        // A torn write damages the units that it changed in part, and a torn erase the whole page.
+        for (i, unit) in old.chunks(UNIT).enumerate() {
+            let is = |bytes: &[u8]| *unit == bytes[i * UNIT..][..UNIT];
+            self.is_torn[at / UNIT + i] = new.len() == PAGE || !is(&before) && !is(new);
         }
         FAILED
     }
@@ -136,7 +206,8 @@ impl ReadNorFlash for Driver<'_> {
     const READ_SIZE: usize = 1;
 
     fn read(&mut self, offset: u32, bytes: &mut [u8]) -> Outcome {
-        self.0.borrow_mut().read((offset - START) as usize, bytes)
+        let outcome = self.0.borrow_mut().read((offset - START) as usize, bytes);
+        if outcome == FAULT { reset() } else { outcome }
     }
 
     fn capacity(&self) -> usize {
@@ -179,7 +250,11 @@ impl asynch::NorFlash for Driver<'_> {
     }
 
     async fn write(&mut self, offset: u32, bytes: &[u8]) -> Outcome {
-        hang_on_failure(NorFlash::write(self, offset, bytes)).await
+        let outcome = NorFlash::write(self, offset, bytes);
+        if std::mem::take(&mut self.0.borrow_mut().is_off) {
+            return hang_on_failure(outcome).await;
+        }
+        outcome
     }
 }
 

@@ -16,12 +16,15 @@ use derrno_tests::workspace::{root, run, scratch};
 use embedded_storage::nor_flash::NorFlashErrorKind;
 use libloading::Library;
 
-use super::chip::{Chip, Driver, PAGE, START};
+use super::chip::{Chip, Driver, FAULT, PAGE, START, reset};
 
 pub(super) const SLOTS: usize = 8;
 
 pub(super) type Result<T> = std::result::Result<T, StoreError<NorFlashErrorKind>>;
 const FLASH_ERROR: StoreError<NorFlashErrorKind> = StoreError::Flash(NorFlashErrorKind::Other);
+
+/// `FAULT` in store.c.
+const C_FAULT: c_int = -100;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Kind {
@@ -67,7 +70,10 @@ struct CFlash<'a> {
 unsafe extern "C" fn read(chip: &RefCell<Chip>, at: u32, bytes: *mut u8, size: usize) -> c_int {
     // SAFETY: the store passes an initialized buffer of this size.
     let bytes = unsafe { slice::from_raw_parts_mut(bytes, size) };
-    chip.borrow_mut().read(at as usize, bytes).is_err().into()
+    match chip.borrow_mut().read(at as usize, bytes) {
+        FAULT => C_FAULT,
+        outcome => outcome.is_err().into(),
+    }
 }
 
 unsafe extern "C" fn write(chip: &RefCell<Chip>, at: u32, bytes: *const u8, size: usize) -> c_int {
@@ -209,6 +215,8 @@ fn from_c(code: c_int) -> Result<usize> {
         -1 => Err(FLASH_ERROR),
         -2 => Err(StoreError::InvalidRange),
         -3 => Err(StoreError::Verify),
+        -5 => Err(StoreError::Unreadable),
+        C_FAULT => reset(),
         _ => Ok(code.try_into().unwrap()),
     }
 }

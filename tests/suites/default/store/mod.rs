@@ -1,6 +1,7 @@
 //! Tests the flash store, in Rust and in C, on a simulated chip.
 
 mod chip;
+mod defects;
 mod device;
 mod power;
 
@@ -164,7 +165,7 @@ fn repeats_are_counted_and_displace_nothing_at_the_documented_wear() {
         let records = crash_loop(device, 1);
         for version in [7, 8] {
             let mut records = records.clone();
-            records.retain(|record| record.firmware.is_some_and(|it| it.version == version));
+            records.retain(|record| record.firmware.version == version);
             assert_eq!(count(&records, Status::from_code(boot::FAULT)), 500);
         }
         most_erases(device)
@@ -267,7 +268,7 @@ fn a_range_with_other_data_needs_no_erasing_and_one_save_empties_the_journal() {
             .bytes
             .fill_with(|| random.next() as u8);
         // The last cell claims to start an entry that extends past the range.
-        device.chip.borrow_mut().bytes[SMALL - 28..][..4].copy_from_slice(b"\x04dn\x9a");
+        device.chip.borrow_mut().bytes[SMALL - 28..][..4].copy_from_slice(&[4, 0, 0, 1]);
         assert_eq!(dump::stored(&device.chip.borrow().bytes), None);
         let journal = boot(device);
         let mut store = device.open(&journal).unwrap();
@@ -317,18 +318,89 @@ fn a_flipped_bit_loses_at_most_one_record_on_the_device_and_in_an_image() {
 }
 
 #[test]
-fn a_write_that_fails_silently_is_an_error_and_the_record_stays_in_the_journal() {
+fn every_record_keeps_its_firmware_and_its_date_while_the_device_is_offline() {
+    for (size, seed) in [SMALL, TYPICAL]
+        .into_iter()
+        .flat_map(|size| (1..=4).map(move |n| (size, n)))
+    {
+        let logs = Device::all(size).each_ref().map(|device| {
+            let mut random = Random(seed);
+            for day in 1..=120 {
+                device.clear_ram();
+                let journal = boot(device);
+                journal.log_boot(ResetReason::PowerOn, 1 + day / 50);
+                let mut store = device.open(&journal).unwrap();
+                let known_after = random.below(3);
+                for step in 0..3 {
+                    if step == known_after {
+                        journal.log_wall_clock(day);
+                    }
+                    log(&journal, 100 + random.below(60) as i32, Severity::WARNING);
+                    if (day, step) == (30, 1) {
+                        log(&journal, 5, Severity::ERROR);
+                    }
+                    store.save().unwrap();
+                }
+            }
+            upload(device)
+        });
+        let records = &logs[0];
+        assert!(logs.iter().all(|log| log == records) && count(records, error(5)) == 1);
+        assert!(
+            2 * count(records, Status::from_code(boot::WALL_CLOCK)) as usize <= records.len() + 1
+        );
+        for record in records {
+            let is_date = |it: &Record| it.status.is(boot::WALL_CLOCK) && it.boot == record.boot;
+            assert!(records.iter().any(is_date), "{size}, {seed}: {record:?}");
+            assert_eq!(record.firmware.version, 1 + u32::from(record.boot) / 50);
+        }
+    }
+}
+
+#[test]
+fn a_crash_loop_keeps_its_first_message_if_it_fits_and_is_never_displaced_by_it() {
+    for size in [SMALL, 2 * SMALL] {
+        for device in &Device::all(size) {
+            for n in 0..300 {
+                device.clear_ram();
+                let journal = boot(device);
+                log(&journal, n, Severity::ERROR);
+                let letters = if n == 0 { b"abc" } else { b"xyz" };
+                let crash =
+                    journal.log_crash(Status::from_code(boot::PANIC), 1, Args::new([]), &[1; 12]);
+                journal.log_message(crash, letters.map(|letter| [letter; 16]).as_flattened());
+                device.open(&journal).unwrap().save().unwrap();
+            }
+            let records = upload(device);
+            assert_eq!(count(&records, Status::from_code(boot::PANIC)), 300);
+            let first = records.iter().filter(|record| record.boot == 1);
+            let pieces = first.filter_map(Record::message_piece);
+            let kept = String::from_iter(pieces.map(|(_, bytes)| char::from(bytes[0])));
+            assert!(kept == "cba" || size == SMALL, "{kept}");
+        }
+    }
+}
+
+#[test]
+fn a_store_of_another_version_is_recognized_but_not_read() {
     for device in &Device::all(SMALL) {
         let journal = boot(device);
-        let mut store = device.open(&journal).unwrap();
         log(&journal, 5, Severity::ERROR);
-        device.chip.borrow_mut().is_silent = true;
-        device.chip.borrow_mut().cut = Some((3, Tear::AllButOneBit));
+        device.open(&journal).unwrap().save().unwrap();
+        let mut image = device.chip.borrow().bytes.clone();
+        assert_eq!(dump::other_version(&image), None);
+        for range in [0..32, 32..96] {
+            let entry = &mut image[range];
+            entry[7] += 1;
+            let crc = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(&entry[4..]);
+            entry[..4].copy_from_slice(&crc.to_le_bytes());
+        }
         assert_eq!(
-            (store.save(), store.save()),
-            (Err(StoreError::Verify), Ok(()))
+            (dump::stored(&image), dump::other_version(&image)),
+            (None, Some(2))
         );
-        assert_eq!(count(&upload(device), error(5)), 1);
+        device.chip.borrow_mut().bytes = image;
+        assert_eq!(upload(device), []);
     }
 }
 

@@ -89,10 +89,7 @@ impl Model {
         (event.site, event.boot) = (cause % 2, journal.boot_count());
         event.args = (0..cause).fold(Args::new([]), |args, i| args.with(value * i as i32));
         if cause == CAUSES - 1 {
-            event.firmware = Some(derrno::log::Firmware {
-                version: 0,
-                image: 0,
-            });
+            event.is_fatal = true;
             event.backtrace = derrno::log::Backtrace::new(&[NOW.get(); 12]);
             journal.log_crash(status, event.site, event.args, &event.backtrace);
         } else {

@@ -53,14 +53,10 @@ fn defmt_prints_names_that_are_not_in_flash_and_shares_a_uart_with_frames() {
     for (line, code) in lines.iter().zip(&codes) {
         assert_eq!(*line, format!("ERROR {code} 1000"));
     }
-    let (carrier, last_lines) = lines[codes.len()..]
-        .split_last()
-        .expect("more lines follow");
-    assert_eq!(last_lines, LAST_LINES);
-    assert!(carrier.starts_with("INFO  frame ["), "{carrier}");
+    assert_eq!(lines[codes.len()..], LAST_LINES);
 
     let decoded = board::decode(&serial);
-    let (events, records) = (codes.len() + 5, codes.len() + 1);
+    let (events, records) = (codes.len(), codes.len());
     let summary: Vec<_> = decoded
         .lines()
         .filter(|line| line.starts_with("derrno: "))
@@ -127,14 +123,13 @@ fn the_short_rust_examples_of_the_guide_run() {
         "{printed}"
     );
     assert!(
-        lines.len() == 4 && lines[3].ends_with("postcard round trip: true"),
+        lines.len() == 3 && lines[2].ends_with("postcard round trip: true"),
         "{printed}"
     );
     let decoded = board::decode(&serial);
     for part in [
-        "errno:5 EIO [1] at 0x",
         "errno:16 EBUSY [2] at 0x",
-        "2 records",
+        "1 record",
         "no event is missing",
     ] {
         assert!(decoded.contains(part), "{decoded}");

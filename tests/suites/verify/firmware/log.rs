@@ -53,16 +53,12 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
         ("frame", "encode a frame, with a checksum", of_defmt(85)),
         (
             "frame from a journal",
-            "encode a frame with a call site, boot number and sequence number",
+            "encode a frame with a call site, its numbering and its firmware",
             None,
         ),
         ("log new", "log a new error", Some(536)),
         ("log repeat", "log a repeated error", Some(450)),
-        (
-            "log fatal",
-            "log the first fatal error, which moves another record",
-            None,
-        ),
+        ("log fatal", "log a fatal error", None),
         (
             "peek",
             "peek (in C, this includes encoding the frame)",

@@ -1,10 +1,10 @@
-//! Works out which firmware ran in each boot of a device, and what time it was.
+//! Works out what time it was in each boot of a device.
 
 use std::collections::BTreeMap;
 
 use derrno::Status;
 use derrno::codes::boot;
-use derrno::log::{Firmware, Record};
+use derrno::log::Record;
 
 /// The number of boots that are remembered.
 pub(super) const MAX_BOOTS: usize = 4096;
@@ -16,8 +16,7 @@ const CLOCK_PERIOD: u64 = 1 << 32;
 /// milliseconds without having wrapped.
 const MAX_DISORDER: u32 = 60_000;
 
-/// Whether a code reports a reset. The arguments of a reset record are the firmware version and the
-/// image ID.
+/// Whether a code reports a reset.
 pub(super) fn is_reset(code: Status) -> bool {
     (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.code())
 }
@@ -62,17 +61,9 @@ fn continue_clock(uptime: u64, time: u32) -> u64 {
 
 #[derive(Default)]
 struct Boot {
-    firmware: Option<Firmware>,
     uptime: u64,
     /// The epoch according to the first and the latest wall-clock record.
     epochs: Option<(i64, i64)>,
-}
-
-/// Merged reset records of one firmware, whose ranges of boots overlap.
-struct Run {
-    last: i64,
-    resets: u64,
-    firmware: Firmware,
 }
 
 /// What the records since the device last restarted its numbering say about its boots.
@@ -80,8 +71,6 @@ struct Run {
 pub(super) struct Boots {
     current: i64,
     boots: BTreeMap<i64, Boot>,
-    /// Indexed by the first boot.
-    runs: BTreeMap<i64, Run>,
 }
 
 impl Boots {
@@ -89,39 +78,20 @@ impl Boots {
         self.current + i64::from(record.boot.wrapping_sub(self.current as u16).cast_signed())
     }
 
-    /// Whether a record names other firmware for its boot than an earlier record did, which means
-    /// that the boot number has been reused.
-    pub(super) fn contradicts(&self, record: &Record) -> bool {
-        let differs = |stated| {
-            self.firmware_in(self.number(record))
-                .is_some_and(|known| known != stated)
-        };
-        stated_firmware(record).is_some_and(differs)
-    }
-
-    /// Learns from the next record.
-    pub(super) fn add(&mut self, record: &Record) -> Moment {
+    /// Learns from the next record. A late one is from before the latest time of its boot.
+    pub(super) fn add(&mut self, record: &Record, is_late: bool) -> Moment {
         self.current = self.number(record);
         while self.boots.len() > MAX_BOOTS {
             self.boots.pop_first();
         }
-        if let Some(firmware) = stated_firmware(record) {
-            let last = self.current + i64::from(record.last_boot.wrapping_sub(record.boot));
-            for number in [self.current, last] {
-                self.boots.entry(number).or_default().firmware = Some(firmware);
-            }
-            if is_reset(record.status) {
-                self.add_run(Run {
-                    last,
-                    resets: record.count.into(),
-                    firmware,
-                });
-            }
-        }
         let boot = self.boots.entry(self.current).or_default();
         // Only records from a journal are known to be in order.
         let previous = if record.is_numbered() { boot.uptime } else { 0 };
-        let uptime = continue_clock(previous, record.time);
+        let back = (previous as u32).wrapping_sub(record.time);
+        let earlier = previous
+            .checked_sub(back.into())
+            .filter(|_| is_late && back.cast_signed() > 0);
+        let uptime = earlier.unwrap_or_else(|| continue_clock(previous, record.time));
         boot.uptime = previous.max(uptime);
         if let (boot::WALL_CLOCK, &[seconds]) = (record.status.code(), &record.args[..]) {
             let epoch = (i64::from(seconds) * 1000).saturating_sub_unsigned(uptime);
@@ -135,35 +105,6 @@ impl Boots {
         }
     }
 
-    fn add_run(&mut self, new: Run) {
-        match self.runs.range_mut(..=self.current).next_back() {
-            Some((_, run)) if run.firmware == new.firmware && self.current <= run.last => {
-                run.last = run.last.max(new.last);
-                run.resets = run.resets.saturating_add(new.resets);
-            }
-            _ => drop(self.runs.insert(self.current, new)),
-        }
-        if self.runs.len() > MAX_BOOTS {
-            self.runs.pop_first();
-        }
-    }
-
-    fn firmware_in(&self, number: i64) -> Option<Firmware> {
-        let stated = self.boots.get(&number).and_then(|boot| boot.firmware);
-        stated.or_else(|| {
-            // Unless the resets account for every boot of the run, other firmware may have run in
-            // between.
-            let (first, run) = self.runs.range(..=number).next_back()?;
-            (number <= run.last && run.resets == run.last.abs_diff(*first) + 1)
-                .then_some(run.firmware)
-        })
-    }
-
-    /// Returns the firmware that logged the first event of a record, if the log proves it.
-    pub(super) fn firmware(&self, record: &Record, moment: &Moment) -> Option<Firmware> {
-        stated_firmware(record).or_else(|| self.firmware_in(moment.boot))
-    }
-
     /// Returns the Unix time in milliseconds, if the boot logged the wall-clock time.
     pub(super) fn unix_time(&self, moment: &Moment) -> Option<i64> {
         let first = || Some(self.boots.get(&moment.boot)?.epochs?.0);
@@ -171,15 +112,5 @@ impl Boots {
             .epoch
             .or_else(first)?
             .checked_add_unsigned(moment.uptime)
-    }
-}
-
-/// Returns the firmware that a reset record or a fatal record names.
-fn stated_firmware(record: &Record) -> Option<Firmware> {
-    match record.args[..] {
-        [version, image] if is_reset(record.status) => Some(Firmware { version, image }),
-        _ => record
-            .firmware
-            .filter(|firmware| (firmware.version, firmware.image) != (0, 0)),
     }
 }

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use derrno::Severity;
 use derrno::codes::boot;
 
-use super::boots::is_reset;
 use super::callers::{self, Evidence};
 use super::code::{CodeInfo, Codes, Named};
 use super::cpu::{describe_fault, may_be_deliberate};
@@ -45,8 +44,7 @@ impl Event {
             (site, None) => vec![Frame::at(site)],
         }
         .into_iter();
-        // Only fatal records name their firmware, so they are recognized even without a table.
-        let is_fatal = record.firmware.is_some();
+        let is_fatal = record.is_fatal;
         let mut event = Event {
             severity: if is_fatal {
                 Severity::FATAL
@@ -64,7 +62,6 @@ impl Event {
         let identity = record.args.first().copied().unwrap_or(0);
         let (mut link_register, mut location, mut may_be_panic) = (0, None, false);
         match (record.status.code(), &record.args[..]) {
-            (_, [_, _]) if is_reset(record.status) => {}
             (boot::WALL_CLOCK, [_]) => {}
             (boot::WATCHDOG, &[_, task, link]) => {
                 (event.unnamed, link_register) = (vec![task.into()], link);

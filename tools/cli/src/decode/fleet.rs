@@ -132,7 +132,7 @@ impl<C: Collector> Fleet<C> {
             }
         };
         self.splitter.finish(&mut push)?;
-        timeline.flush(&mut self.collector)?;
+        timeline.flush(&mut self.totals, &mut self.collector)?;
         error.map_or(Ok(()), |error| self.skip(path.display(), error))
     }
 
@@ -163,7 +163,7 @@ impl<C: Collector> Fleet<C> {
                 |item: Item<'_>| timeline.push(item, &mut self.totals, &mut self.collector);
             self.splitter.push(&bytes, &mut push)?;
             self.splitter.finish(&mut push)?;
-            timeline.flush(&mut self.collector)?;
+            timeline.flush(&mut self.totals, &mut self.collector)?;
         }
         Ok(())
     }

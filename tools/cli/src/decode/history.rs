@@ -1,10 +1,11 @@
 //! Tracks the records of a device to detect and count drops, gaps and reboots.
 
-use std::collections::VecDeque;
+use std::collections::{HashSet, VecDeque};
 use std::fmt::{self, Display};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use derrno::codes::boot;
-use derrno::log::{Args, Arrival, Record, Tracker};
+use derrno::log::{Arrival, Firmware, Record, Tracker};
 
 use super::boots::{Moment, is_reset};
 use super::stream::Counts;
@@ -16,6 +17,8 @@ pub(super) struct Entry {
     pub(super) missing: u32,
     /// Whether the device lost its journal and restarted its sequence numbers.
     pub(super) is_restart: bool,
+    /// Whether a later record arrived first.
+    pub(super) is_late: bool,
     /// Whether the record is from a different boot than the previous record.
     pub(super) is_new_boot: bool,
     pub(super) moment: Moment,
@@ -24,11 +27,13 @@ pub(super) struct Entry {
     pub(super) image: Option<u32>,
     /// The Unix time of the first event, in milliseconds.
     pub(super) unix_time: Option<i64>,
+    /// The printable message of a crash.
+    pub(super) message: Option<String>,
 }
 
 /// The number of recent records to remember, so that resent records can be recognized as
 /// duplicates.
-const RESEND_WINDOW: usize = 32;
+const RESEND_WINDOW: usize = 1 << 16;
 
 pub(super) const JOURNAL_LOST: &str =
     "the journal was lost; events that were only in RAM cannot be counted";
@@ -37,56 +42,83 @@ pub(super) const JOURNAL_LOST: &str =
 #[derive(Default)]
 pub(super) struct History {
     tracker: Tracker,
-    /// The latest records since the numbering last restarted.
-    recent: VecDeque<Record>,
+    /// The hashes of the latest records since the numbering last restarted, oldest first.
+    recent: VecDeque<u64>,
+    known: HashSet<u64>,
     /// The boot of the previous numbered record, and the latest boot that any record mentioned.
     boots: Option<(u16, u16)>,
     /// The firmware version and image ID from the latest reset record.
-    firmware: Option<Args>,
+    firmware: Option<Firmware>,
 }
 
 impl History {
+    /// Returns whether an identical record has arrived since the numbering last restarted.
+    pub(super) fn knows(&self, record: &Record) -> bool {
+        record.is_numbered() && self.known.contains(&hash(record))
+    }
+
+    /// Returns how a record would be classified, apart from older duplicates.
+    pub(super) fn preview(&self, record: &Record) -> Arrival {
+        self.tracker.clone().track(record)
+    }
+
     /// Adds a record to the totals. Returns `None` for a duplicate.
     pub(super) fn add(&mut self, record: &Record, totals: &mut Totals) -> Option<Entry> {
         // Record 0 is left to the tracker, because a device that restarts its numbering often logs
         // an identical first record.
-        let is_resent = record.sequence != 0 && self.recent.contains(record);
-        let arrival = if is_resent {
+        let arrival = if record.sequence != 0 && self.knows(record) {
             Arrival::Duplicate
         } else {
             self.tracker.track(record)
         };
         let (missing, is_restart) = match arrival {
             Arrival::Duplicate => {
-                totals.duplicates += 1;
-                // If a device loses power after logging only its reset, its next reset record is
-                // identical.
-                totals.may_have_lost_journal |= record.sequence == 0 && is_reset(record.status);
+                totals.add_duplicate(record);
                 return None;
             }
             Arrival::InOrder => (0, false),
             Arrival::Gap { missing } => (missing, false),
+            Arrival::Late { recovered } => {
+                if recovered == 0 {
+                    let span = record.next_sequence().wrapping_sub(record.sequence);
+                    totals.earlier = totals.earlier.saturating_sub(span.into());
+                }
+                totals.missing = totals.missing.saturating_sub(recovered.into());
+                (0, false)
+            }
             Arrival::Restart { missing } => (missing, true),
         };
+        let is_late = matches!(arrival, Arrival::Late { .. });
         if is_restart {
             self.recent.clear();
+            self.known = HashSet::new();
         }
-        self.recent.truncate(RESEND_WINDOW - 1);
-        self.recent.push_front(*record);
-        totals.records += 1;
-        totals.events += u64::from(record.count);
+        if self.known.insert(hash(record)) {
+            self.recent.push_back(hash(record));
+        }
+        if self.recent.len() > RESEND_WINDOW
+            && let Some(oldest) = self.recent.pop_front()
+        {
+            self.known.remove(&oldest);
+        }
+        if !record.is_attachment() {
+            totals.records += 1;
+            totals.events += u64::from(record.count);
+        }
         totals.dropped += u64::from(record.dropped);
         totals.missing += u64::from(missing);
         totals.lost_journal |= record.status.code() == boot::JOURNAL_LOST;
-        let mut entry = Entry {
+        let entry = Entry {
             record: *record,
             missing,
             is_restart,
+            is_late,
             is_new_boot: false,
             moment: Moment::default(),
-            version: None,
-            image: None,
+            version: Some(record.firmware.version).filter(|version| *version != 0),
+            image: Some(record.firmware.image).filter(|image| *image != 0),
             unix_time: None,
+            message: None,
         };
         if !record.is_numbered() {
             totals.unnumbered += 1;
@@ -114,7 +146,11 @@ impl History {
         totals.reboots += u64::from(later);
         let lost_power =
             [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.status.code());
-        totals.lost_power |= self.boots.is_some() && lost_power;
+        // What was lost before the first record is not missing from the input.
+        let is_first = self.boots.is_none()
+            || arrival == Arrival::Late { recovered: 0 }
+            || is_late && record.sequence == 0;
+        totals.lost_power |= !is_first && lost_power;
         totals.lost_journal |= is_restart && !lost_power;
         if is_reset(record.status) {
             // Deep sleep can power down the RAM, and a firmware update can move the journal. A
@@ -122,16 +158,19 @@ impl History {
             // reveal the loss.
             let is_update = self
                 .firmware
-                .replace(record.args)
-                .is_some_and(|before| before != record.args);
+                .replace(record.firmware)
+                .is_some_and(|before| before != record.firmware);
             let is_unclear =
                 [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.status.code());
             totals.may_have_lost_journal |= previous.is_some() && (is_update || is_unclear);
         }
-        entry.is_new_boot = previous != Some(record.boot);
         self.boots = Some((record.boot, latest.wrapping_add(later)));
         Some(entry)
     }
+}
+
+fn hash(record: &Record) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::default().hash_one(record)
 }
 
 /// The totals for all inputs.
@@ -155,6 +194,12 @@ pub(super) struct Totals {
 }
 
 impl Totals {
+    pub(super) fn add_duplicate(&mut self, record: &Record) {
+        self.duplicates += 1;
+        // If a device loses power, its next reset record can be identical.
+        self.may_have_lost_journal |= record.sequence == 0 && is_reset(record.status);
+    }
+
     /// Describes each kind of loss that occurred.
     pub(super) fn losses(&self, counts: &Counts) -> Vec<String> {
         nonzero([

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use chrono::DateTime;
 use derrno::codes::boot;
+use derrno::log::Record;
 use derrno::{Domain, Doubt, Lost};
 use derrno_text::report::{mask_credentials, printable};
 use serde_json::json;
@@ -43,12 +44,7 @@ impl<W: Write> Sink for Printer<W> {
     fn text(&mut self, text: &str) -> io::Result<()> {
         for line in text.lines() {
             let line = anstream::adapter::strip_str(line.trim_matches('\r')).to_string();
-            let (line, masked) = if self.keep_credentials {
-                (line, 0)
-            } else {
-                mask_credentials(&line)
-            };
-            self.masked += masked;
+            let line = self.mask(&line);
             let line = printable(&line);
             match self.style {
                 Style::Json => writeln!(self.out, "{}", json!({ "text": line }))?,
@@ -58,16 +54,34 @@ impl<W: Write> Sink for Printer<W> {
         Ok(())
     }
 
+    fn message(&mut self, piece: &Record, text: &str) -> io::Result<()> {
+        let (boot, time, text) = (piece.boot, piece.time, self.mask(text));
+        match self.style {
+            Style::Json => writeln!(
+                self.out,
+                "{}",
+                json!({ "boot": boot, "time": time, "crash_message": text })
+            ),
+            _ => writeln!(
+                self.out,
+                "{:INDENT$}message of the crash at {}: {text}",
+                "",
+                Seconds(time.into())
+            ),
+        }
+    }
+
     fn entry(&mut self, entry: &Entry) -> io::Result<()> {
         let event = Event::new(entry, &mut self.images, &mut self.codes);
+        let message = entry.message.as_deref().map(|text| self.mask(text));
         if self.style == Style::Json {
-            return write_json(&mut self.out, entry, &event);
+            return write_json(&mut self.out, entry, &event, message);
         }
         write_notices(&mut self.out, entry)?;
         if entry.record.count == 0 && entry.record.status.code() == boot::DROPPED {
             return Ok(());
         }
-        self.write_record(entry, &event)
+        self.write_record(entry, &event, message)
     }
 }
 
@@ -84,7 +98,22 @@ impl<W: Write> Printer<W> {
         }
     }
 
-    fn write_record(&mut self, entry: &Entry, event: &Event) -> io::Result<()> {
+    /// Masks the credentials in text from the device, unless the user wants to see them.
+    fn mask(&mut self, text: &str) -> String {
+        if self.keep_credentials {
+            return text.to_owned();
+        }
+        let (text, masked) = mask_credentials(text);
+        self.masked += masked;
+        text
+    }
+
+    fn write_record(
+        &mut self,
+        entry: &Entry,
+        event: &Event,
+        message: Option<String>,
+    ) -> io::Result<()> {
         let (out, record) = (&mut self.out, &entry.record);
         let color = match self.style {
             Style::Colored => severity_style(event.severity),
@@ -107,7 +136,7 @@ impl<W: Write> Printer<W> {
             mark(event.code.is_from_elf)
         )?;
         if let Some(version) = entry.version
-            && (record.firmware.is_some() || is_reset(record.status))
+            && (record.is_fatal || is_reset(record.status))
         {
             write!(out, " version {version}")?;
         }
@@ -127,7 +156,7 @@ impl<W: Write> Printer<W> {
         }
         if let Some(site) = &event.site {
             if let Some(function) = &site.function
-                && (record.firmware.is_some() || site.file.is_none())
+                && (record.is_fatal || site.file.is_none())
             {
                 write!(out, " in {function}")?;
             }
@@ -135,6 +164,9 @@ impl<W: Write> Printer<W> {
         }
         if let Some(fault) = &event.fault {
             write!(out, ": {fault}")?;
+        }
+        if let Some(message) = message {
+            write!(out, ": {message}")?;
         }
         if self.is_verbose {
             write_verdict(out, &event.code)?;
@@ -167,6 +199,9 @@ fn write_notices(out: &mut impl Write, entry: &Entry) -> io::Result<()> {
             "-- {} lost in transit",
             Count(entry.missing.into(), "event")
         )?;
+    }
+    if entry.is_late {
+        writeln!(out, "-- the next record arrived late")?;
     }
     if entry.record.dropped > 0 {
         writeln!(
@@ -214,7 +249,12 @@ fn write_verdict(out: &mut impl Write, code: &CodeInfo) -> io::Result<()> {
     }
 }
 
-fn write_json(out: &mut impl Write, entry: &Entry, event: &Event) -> io::Result<()> {
+fn write_json(
+    out: &mut impl Write,
+    entry: &Entry,
+    event: &Event,
+    message: Option<String>,
+) -> io::Result<()> {
     let (record, code, verdict) = (&entry.record, &event.code, event.code.verdict);
     let location = event.site.as_ref().filter(|site| site.is_resolved());
     let backtrace: Vec<_> = event.backtrace.iter().map(|frame| frame.json()).collect();
@@ -229,6 +269,7 @@ fn write_json(out: &mut impl Write, entry: &Entry, event: &Event) -> io::Result<
         ("dropped", json!(record.dropped)),
         ("missing", json!(entry.missing)),
         ("restart", json!(entry.is_restart)),
+        ("late", json!(entry.is_late)),
         ("version", json!(entry.version)),
         ("image", json!(entry.image.map(image_text))),
         ("args", record.args.values().collect()),
@@ -237,6 +278,7 @@ fn write_json(out: &mut impl Write, entry: &Entry, event: &Event) -> io::Result<
         ("site", json!(record.site)),
         ("location", json!(location.map(|site| site.json()))),
         ("fault", json!(event.fault)),
+        ("crash_message", json!(message)),
         ("backtrace", json!(backtrace)),
         ("candidates", json!(event.candidates)),
         ("code", json!(code.label_without_facts)),

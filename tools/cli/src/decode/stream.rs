@@ -30,7 +30,7 @@ pub(super) enum Item<'a> {
 /// The byte and frame counts of the input, by category.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct Counts {
-    /// Bytes of intact derrno frames, including any enclosing defmt frames, and all delimiters.
+    /// Bytes of intact derrno frames, and all delimiters.
     pub(super) frame_bytes: u64,
     pub(super) text_bytes: u64,
     /// Bytes that are valid in defmt's encoding. That encoding has no checksum, so noise is
@@ -274,26 +274,10 @@ impl Splitter {
             self.counts.text_bytes += len as u64;
             return self.show(len, emit);
         }
-        let Some(payload) = decode_rzcobs(segment).filter(|_| is_delimited) else {
+        if !is_delimited || !is_rzcobs(segment) {
             return self.unreadable("unrecognized data", len, emit);
-        };
-        // A frame that was logged as a byte slice appears unchanged in the payload.
-        let mut has_record = false;
-        for inner in payload.split(|byte| *byte == 0) {
-            match Record::from_frame(inner) {
-                Ok(record) => {
-                    has_record = true;
-                    emit(Item::Record(&record))?;
-                }
-                Err(FrameError::NewerVersion) => self.counts.newer_frames += 1,
-                Err(_) => {}
-            }
         }
-        *if has_record {
-            &mut self.counts.frame_bytes
-        } else {
-            &mut self.counts.defmt_bytes
-        } += len as u64;
+        self.counts.defmt_bytes += len as u64;
         Ok(())
     }
 
@@ -329,33 +313,20 @@ fn has_words(text: &str) -> bool {
     text.len() > MAX_FRAME || text.chars().filter(|c| c.is_alphanumeric()).count() > 3
 }
 
-/// Decodes rzCOBS, defmt's default encoding, which is decoded back to front. Returns `None` if the
-/// bytes are not valid.
-fn decode_rzcobs(segment: &[u8]) -> Option<Vec<u8>> {
-    let mut input = segment.iter().rev().copied();
-    let mut output = Vec::new();
-    while let Some(marker) = input.next() {
+/// Returns whether the bytes are valid rzCOBS, defmt's default encoding, which is read back to
+/// front.
+fn is_rzcobs(mut segment: &[u8]) -> bool {
+    while let [rest @ .., marker] = segment {
         let literals = match marker {
-            ..0x80 => {
-                for bit in (0..7).rev() {
-                    output.push(if marker >> bit & 1 == 0 {
-                        input.next()?
-                    } else {
-                        0
-                    });
-                }
-                0
-            }
+            // Each of the low seven bits stands for a zero, or else for a literal.
+            ..0x80 => 7 - marker.count_ones() as usize,
             0xff => 134,
-            _ => {
-                output.push(0);
-                marker - 0x80 + 7
-            }
+            _ => usize::from(marker - 0x80 + 7),
         };
-        for _ in 0..literals {
-            output.push(input.next()?);
-        }
+        let Some(len) = rest.len().checked_sub(literals) else {
+            return false;
+        };
+        segment = &rest[..len];
     }
-    output.reverse();
-    Some(output)
+    true
 }

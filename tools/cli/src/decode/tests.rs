@@ -1,5 +1,7 @@
 //! Tests decoding without starting a process. The command line is tested in tests/cli/decode.rs.
 
+mod growth;
+mod order;
 mod text;
 mod time;
 
@@ -213,7 +215,7 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
     );
     let reset = |reason: derrno::Code, version, boot, sequence| Record {
         status: Status::from_code(reason),
-        args: Record::new(TIMEOUT, 0, [version]).args,
+        firmware: Firmware { version, image: 0 },
         ..event(boot, sequence)
     };
     let first = reset(boot::RESET_POWER_ON, 7, 1, 0);
@@ -354,7 +356,7 @@ fn a_truncated_capture_loses_only_the_incomplete_frame() {
 #[test]
 fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
     let page = |sequences: std::ops::Range<u32>| {
-        // An application's own storage format: a header and a bookmark precede each frame.
+        // An application's own storage format: a header and a counter precede each frame.
         let item = |n: u32| {
             [
                 b"\x91\x82\x73\xff\x15\0\x33\xff\x01\0",
@@ -393,12 +395,12 @@ fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
 /// Arbitrary records, with a bias toward the `boot` domain, whose arguments the printer
 /// interprets.
 pub(super) fn records() -> impl Strategy<Value = Record> {
-    let code = prop_oneof![(Just(Domain::BOOT.number()), 0..24), any::<(u8, i32)>()];
+    let code = prop_oneof![(Just(Domain::BOOT.number()), -2..24), any::<(u8, i32)>()];
     let word = || prop_oneof![0..3_u32, 0..0x2000_u32, Just(u32::MAX), any::<u32>()];
     let args = prop::collection::vec(word(), 0..=4);
     let firmware = (word(), word()).prop_map(|(version, image)| Firmware { version, image });
     let crash = (
-        prop::option::of(firmware),
+        (firmware, any::<bool>()),
         prop::collection::vec(word(), 0..13),
     );
     let parts = (
@@ -409,7 +411,7 @@ pub(super) fn records() -> impl Strategy<Value = Record> {
         crash,
     );
     parts.prop_map(
-        |((domain, native), args, words, masks, (firmware, stack))| {
+        |((domain, native), args, words, masks, ((firmware, is_fatal), stack))| {
             let [
                 site,
                 time,
@@ -428,6 +430,7 @@ pub(super) fn records() -> impl Strategy<Value = Record> {
             Record {
                 varied: masks >> 4 & ((1 << args.len()) - 1),
                 firmware,
+                is_fatal,
                 backtrace: Backtrace::new(&stack),
                 status: code,
                 args,
@@ -447,7 +450,7 @@ pub(super) fn records() -> impl Strategy<Value = Record> {
 /// A mix of frames, the start of a journal, text, defmt, long runs and noise.
 fn hostile_input() -> impl Strategy<Value = Vec<u8>> {
     let journal = |slots: u32| {
-        [0x6e72_7264, 0x9a4c_31e7, slots, slots, slots]
+        [0x6e72_7201, 0x9a4c_3101, slots, slots, slots]
             .map(u32::to_le_bytes)
             .concat()
     };

@@ -65,14 +65,21 @@ fn each_record_is_one_line() {
         Record::new(code("zookeeper:-4@7"), 0, []),
         Record::new(code("0x0081:-7"), u32::MAX, []),
         Record::new(code("zookeeper:-9999"), 1, []),
-        Record::new(Status::from_code(boot::RESET_PIN), 2, [7, 0xabcd]),
+        Record {
+            firmware: Firmware {
+                version: 7,
+                image: 0xabcd,
+            },
+            ..Record::new(Status::from_code(boot::RESET_PIN), 2, [])
+        },
         Record::new(Status::from_code(boot::PANIC), 3, [0, 42, 0x1000, 11]),
         Record {
             site: 0x200,
-            firmware: Some(Firmware {
+            firmware: Firmware {
                 version: 8,
                 image: 1,
-            }),
+            },
+            is_fatal: true,
             backtrace: Backtrace::new(&[0x405]),
             ..Record::new(
                 Status::from_code(boot::FAULT),
@@ -127,7 +134,8 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
             "kind": "not_found", "advice": "fix_request", "effect": "not_applied", "severity": "warning",
             "origin": "server", "lost": "nothing", "message": second.status.message(), "listed": true,
             "doubt": null, "facts": null, "utc": null, "version": null, "image": null, "fields": {},
-            "varied": 0, "fault": null, "backtrace": [], "candidates": []
+            "varied": 0, "fault": null, "backtrace": [], "candidates": [], "late": false,
+            "crash_message": null
         })
     );
     assert_eq!(

@@ -85,19 +85,12 @@ fn unresolved() -> String {
     format!("0x0081:1 at {:#010x}", OLD.address("start"))
 }
 
-fn reset(boot: u16, image: u32) -> Record {
+fn error(image: u32) -> Record {
     Record {
-        boot,
-        last_boot: boot,
-        ..Record::new(Status::from_code(boot::RESET_PIN), 0, [1, image])
-    }
-}
-
-fn error(boot: u16) -> Record {
-    Record {
-        boot,
-        last_boot: boot,
+        boot: 1,
+        last_boot: 1,
         site: OLD.address("start"),
+        firmware: Firmware { version: 1, image },
         ..Record::new(CUSTOM, 0, [])
     }
 }
@@ -107,12 +100,9 @@ fn fault(site: u32, link: u32, candidates: &[u32]) -> Record {
         status: Status::from_code(boot::FAULT),
         site,
         args: Args::new([2, 0, link, 0]),
-        firmware: Some(Firmware {
-            version: 1,
-            image: OLD.image(),
-        }),
+        is_fatal: true,
         backtrace: Backtrace::new(candidates),
-        ..error(1)
+        ..error(OLD.image())
     }
 }
 
@@ -156,19 +146,8 @@ fn errors(programs: &[&Program], records: &[Record]) -> Vec<String> {
 }
 
 #[test]
-fn each_boot_is_decoded_with_its_own_file_or_with_none() {
-    let log = numbered(&[
-        reset(1, OLD.image()),
-        error(1),
-        reset(2, NEW.image()),
-        error(2),
-        error(1),
-        reset(3, 99),
-        error(3),
-        reset(4, 0),
-        error(4),
-        error(5),
-    ]);
+fn each_record_is_decoded_with_its_own_file_or_with_none() {
+    let log = numbered(&[OLD.image(), NEW.image(), OLD.image(), 99, 0, 0].map(error));
     let ((directory, files), none) = (install(&[&OLD, &NEW]), &*unresolved());
     for paths in [&files[..], &[directory.path().to_owned()]] {
         assert_eq!(
@@ -195,37 +174,6 @@ fn the_image_id_changes_with_a_line_or_a_name_alone() {
 }
 
 #[test]
-fn the_image_of_a_boot_is_inferred_only_if_the_log_proves_it() {
-    let merged = |boot, last_boot, count| Record {
-        count,
-        last_boot,
-        ..reset(boot, OLD.image())
-    };
-    for (log, is_known) in [
-        (&[error(1), fault(0, 0, &[])][..], true),
-        (&[merged(1, 3, 3), error(2)], true),
-        (&[merged(u16::MAX, 3, 5), error(2)], true),
-        (&[merged(1, 3, 2), error(3)], true),
-        (&[merged(1, 3, 2), error(2)], false),
-        (&[merged(1, 5, 3), merged(2, 4, 2), error(3)], true),
-        (&[merged(1, 3, 2), reset(2, 99), error(2)], false),
-        (&[reset(1, 99), error(1), reset(1, OLD.image())], false),
-    ] {
-        assert_eq!(errors(&[&OLD], log) == [IN_OLD], is_known, "{log:?}");
-    }
-    // Both records have the sequence number 0, so the journal was lost between them.
-    for log in [
-        [reset(1, OLD.image()), error(1)],
-        [error(1), reset(1, OLD.image())],
-    ] {
-        assert_eq!(
-            errors_with(&install(&[&OLD]).1, false, &log),
-            [unresolved()]
-        );
-    }
-}
-
-#[test]
 fn a_file_is_also_found_by_its_sha_256_but_never_by_an_ambiguous_id() {
     let [plain, first, stripped, second] = [
         "none -g",
@@ -234,7 +182,7 @@ fn a_file_is_also_found_by_its_sha_256_but_never_by_an_ambiguous_id() {
         "0x0102030406 -g",
     ]
     .map(|flags| Program::compile(&format!("-Wl,--build-id={flags}"), 7, "Dry", ""));
-    let errors = |files: &[&Program]| errors(files, &[reset(1, files[0].image()), error(1)]);
+    let errors = |files: &[&Program]| errors(files, &[error(files[0].image())]);
     assert_eq!(errors(&[&plain]), [IN_OLD]);
     assert_eq!(errors(&[&stripped, &first, &stripped]), [IN_OLD]);
     assert_eq!(errors(&[&first, &second]), [unresolved()]);
@@ -254,7 +202,10 @@ fn an_address_without_a_line_stays_an_address() {
         (&stripped, stripped.address("start"), " in start"),
         (&nested, nested.address("start"), " in start"),
     ] {
-        let log = [reset(1, program.image()), Record { site, ..error(1) }];
+        let log = [Record {
+            site,
+            ..error(program.image())
+        }];
         assert_eq!(
             errors(&[program], &log),
             [format!("pump:1 Dry{function} at {site:#010x}")]
@@ -318,15 +269,15 @@ fn paths_do_not_show_where_they_were_built() {
 #[test]
 fn a_group_is_new_if_its_function_is_new_but_not_if_its_line_moved() {
     let log = |version, program: &Program, sites: &[&str]| {
-        let args = Args::new([version, program.image()]);
-        let mut log = vec![Record {
-            args,
-            ..reset(1, 0)
-        }];
-        log.extend(sites.iter().map(|site| Record {
+        let firmware = Firmware {
+            version,
+            image: program.image(),
+        };
+        let log = Vec::from_iter(sites.iter().map(|site| Record {
             status: Status::from_code(errno::EIO),
             site: program.address(site),
-            ..error(1)
+            firmware,
+            ..error(0)
         }));
         numbered(&log)
     };
@@ -350,7 +301,7 @@ fn a_group_is_new_if_its_function_is_new_but_not_if_its_line_moved() {
                 .push(Item::Record(record), &mut totals, &mut groups)
                 .unwrap();
         }
-        timeline.flush(&mut groups).unwrap();
+        timeline.flush(&mut totals, &mut groups).unwrap();
     }
     assert!(groups.finish().is_ok());
     let expected = r"-- version 1: 3 devices
@@ -389,7 +340,7 @@ proptest! {
         for (at, value) in changes {
             *at.get_mut(&mut program.0) = value;
         }
-        records.splice(..0, [error(1), fault(0, OLD.address("call") + 3, &[])]);
+        records.splice(..0, [error(0), fault(0, OLD.address("call") + 3, &[])]);
         let style = if json { Style::Json } else { Style::Plain };
         decode(style, &install(&[&program]).1, true, &records);
     }

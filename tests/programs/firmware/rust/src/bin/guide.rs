@@ -20,8 +20,7 @@ fn report(rc: i32) {
 
 fn drain_through_defmt() {
     while let Some(record) = JOURNAL.peek() {
-        defmt::println!("{}", record); // human-readable
-        defmt::println!("{=[u8]}", record.to_frame().as_slice()); // for `derrno decode`
+        defmt::println!("{}", record);
         JOURNAL.confirm(&record);
     }
 }

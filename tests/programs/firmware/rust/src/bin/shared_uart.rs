@@ -71,7 +71,5 @@ fn main() -> ! {
     };
     defmt::info!("{}", plain);
     defmt::info!("{}", Record { dropped: 6, ..full });
-    // If defmt owns the channel, a derrno frame is logged as a byte slice.
-    defmt::info!("frame {=[u8]}", full.encode_frame(&mut [0; MAX_FRAME]));
     done()
 }

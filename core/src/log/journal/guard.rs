@@ -1,0 +1,125 @@
+//! Remembers, across resets, which part of a store faults when it is read.
+
+use super::RawJournal;
+use super::memory::Word;
+
+/// Distinguishes the guard's words from whatever else was in memory.
+const TAG: u32 = 0xecc0_5afe;
+
+/// The number of faults after which the flash is left alone, so that a fault that an erase does not
+/// cure cannot cause a boot loop either.
+const MAX_FAULTS: u32 = 8;
+
+/// The width of each bank's field in `limits`.
+const LIMIT_BITS: u32 = 16;
+const LIMIT_MASK: u32 = (1 << LIMIT_BITS) - 1;
+
+// The words of the guard.
+/// The cell that is being read, XORed with `TAG`.
+const READING: usize = 0;
+/// The value of `READING` at the last reset, until that cell has been read.
+const SUSPECT: usize = 1;
+/// For each bank, the number of cells at its end that must not be read.
+const LIMITS: usize = 2;
+const FAULTS: usize = 3;
+const CHECK: usize = 4;
+
+/// On flash with ECC, reading a torn word raises an exception, after which the device resets and
+/// reads the word again. A torn word is the end of what its bank has to say, so the rest of that
+/// bank is skipped until it has been erased.
+///
+/// The words are in the journal's memory, which survives the reset. Only the store uses them, so
+/// they need no lock.
+#[derive(Clone, Copy)]
+pub(in crate::log) struct ReadGuard<'a>(&'a [Word; CHECK + 1]);
+
+impl<'a> RawJournal<'a> {
+    pub(in crate::log) fn read_guard(&self) -> ReadGuard<'a> {
+        ReadGuard(&self.header.guard)
+    }
+}
+
+impl ReadGuard<'_> {
+    /// Checks whether the last reset interrupted a read. Returns `false` if too many have faulted.
+    #[inline]
+    pub(in crate::log) fn open(self, bank_cells: usize) -> bool {
+        let reading = self.0[READING].get();
+        self.0[READING].set(0);
+        let (limits, faults) = self.state();
+        let cell = (reading ^ TAG) as usize;
+        if cell < 2 * bank_cells {
+            // One interruption can be a coincidence.
+            if reading == self.0[SUSPECT].get() {
+                let (shift, rest) = locate(cell, bank_cells);
+                self.set_state(
+                    limits & !(LIMIT_MASK << shift) | rest << shift,
+                    faults.wrapping_add(1),
+                );
+            }
+            self.0[SUSPECT].set(reading);
+        }
+        self.state().1 < MAX_FAULTS
+    }
+
+    /// Returns whether a cell is in the store and may be read.
+    #[inline(never)]
+    pub(in crate::log) fn allows(self, cell: usize, bank_cells: usize) -> bool {
+        let (shift, rest) = locate(cell, bank_cells);
+        rest > self.state().0 >> shift & LIMIT_MASK
+    }
+
+    pub(in crate::log) fn allows_all(self) -> bool {
+        self.state().0 == 0
+    }
+
+    /// Runs `read`, which reads a cell.
+    #[inline(always)]
+    pub(in crate::log) fn watch<T>(self, cell: usize, read: impl FnOnce() -> T) -> T {
+        let reading = cell as u32 ^ TAG;
+        self.0[READING].set(reading);
+        let result = read();
+        // The read must not move below the next store.
+        crate::log::keep_branch();
+        self.0[READING].set(0);
+        if self.0[SUSPECT].get() == reading {
+            self.0[SUSPECT].set(0);
+        }
+        result
+    }
+
+    /// Allows the whole bank that starts at a cell to be read again.
+    #[inline]
+    pub(in crate::log) fn erased(self, bank: usize) {
+        let (limits, faults) = self.state();
+        let kept = if bank == 0 { !LIMIT_MASK } else { LIMIT_MASK };
+        self.set_state(limits & kept, faults);
+    }
+
+    #[inline(never)]
+    fn state(self) -> (u32, u32) {
+        let (limits, faults) = (self.0[LIMITS].get(), self.0[FAULTS].get());
+        if self.0[CHECK].get() == limits ^ faults ^ TAG {
+            (limits, faults)
+        } else {
+            (0, 0)
+        }
+    }
+
+    #[inline(never)]
+    fn set_state(self, limits: u32, faults: u32) {
+        self.0[LIMITS].set(limits);
+        self.0[FAULTS].set(faults);
+        self.0[CHECK].set(limits ^ faults ^ TAG);
+    }
+}
+
+/// Returns the position of a cell's bank in `limits`, and the number of cells from it to the end of
+/// that bank.
+#[inline(always)]
+fn locate(cell: usize, bank_cells: usize) -> (u32, u32) {
+    if cell < bank_cells {
+        (0, (bank_cells - cell) as u32)
+    } else {
+        (LIMIT_BITS, (2 * bank_cells).saturating_sub(cell) as u32)
+    }
+}
