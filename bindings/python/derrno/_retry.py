@@ -79,7 +79,7 @@ def resumed() -> Iterator[None]:
 
     Use it to repeat a "unique" or "idempotent" call that ended in doubt, with the same key. The
     call is then not reported as failed just because it cannot connect. It does not make any other
-    write safe to repeat.
+    write safe to repeat. Like any context variable, it does not reach other threads.
     """
     token = _resumed.set(True)
     try:

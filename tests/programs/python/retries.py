@@ -1,6 +1,7 @@
 """Tests what derrno.retry adds to the engine. The clock is virtual, so no test sleeps."""
 
 import asyncio
+import contextvars
 import io
 import itertools
 import math
@@ -254,7 +255,8 @@ class Async(Blocking):
 
         for name in "_verify", "_reconnect", "_on_retry", "_sleep":
             setattr(loop, name, suspending(getattr(loop, name)))
-        return self.runner.run(loop(suspending(self.send))(*args, **kwargs))
+        call = loop(suspending(self.send))(*args, **kwargs)
+        return self.runner.run(call, context=contextvars.copy_context())
 
     test_may_retry_and_the_exception_agree_with_the_loop_for_every_verdict = None  # slow
 

@@ -19,13 +19,13 @@ import (
 
 // Retry makes attempts until the request has finished or the context ends.
 func Retry(ctx context.Context, request *derrno.Request) error {
-	pause := 20 * time.Millisecond
+	pause := 10 * time.Millisecond
 	for ctx.Err() == nil && request.Attempt() != nil && request.Pending() {
 		select {
 		case <-ctx.Done():
 		case <-time.After(rand.N(pause)): // math/rand/v2
 		}
-		pause = min(2*pause, 5*time.Second)
+		pause = min(2*pause, time.Second)
 	}
 	return request.Err()
 }
@@ -46,12 +46,13 @@ const attemptTimeout = 2 * time.Second
 
 var validID = regexp.MustCompile(`^[!-~]+$`) // any other ID could be ignored or changed
 
-// Publish stores a message once.
-func Publish(ctx context.Context, js jetstream.JetStream, subject, id string, data []byte) error {
+// Publish stores a message once. Pass derrno.Resent if an earlier call ended in doubt, and otherwise 0.
+func Publish(ctx context.Context, js jetstream.JetStream, subject, id string, data []byte,
+	facts derrno.Facts) error {
 	if !validID.MatchString(id) {
 		return derrno.Wrap(fmt.Errorf("invalid message ID %q", id), derrno.NotSent)
 	}
-	return Retry(ctx, &derrno.Request{Operation: derrno.OpUnique, Send: func() error {
+	return Retry(ctx, &derrno.Request{Operation: derrno.OpUnique, Facts: facts, Send: func() error {
 		ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 		defer cancel()
 		ack, err := js.Publish(ctx, subject, data,
@@ -77,9 +78,11 @@ func confirm(ctx context.Context, js jetstream.JetStream, ack *jetstream.PubAck,
 }
 
 // Create creates a key that is never changed or deleted. The value must identify the caller.
-func Create(ctx context.Context, kv jetstream.KeyValue, key string, value []byte) error {
+func Create(ctx context.Context, kv jetstream.KeyValue, key string, value []byte,
+	facts derrno.Facts) error {
 	return Retry(ctx, &derrno.Request{
 		Operation: derrno.OpUnique,
+		Facts:     facts,
 		Send: func() error {
 			ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 			defer cancel()
