@@ -158,7 +158,8 @@ fn distinct_verdicts() -> Vec<Verdict> {
     let key = |v: Verdict| {
         let kind = (v.kind() == Kind::BUSY, v.kind().may_be_own_write());
         let flags = (kind, v.is_unlisted(), v.is_ok());
-        (v.advice(), v.effect(), v.doubt().bits(), v.lost(), flags)
+        let (advice, lost) = (v.advice().number(), v.lost().number());
+        (advice, v.effect(), v.doubt().bits(), lost, flags)
     };
     let distinct: BTreeMap<_, _> = verdicts.map(|verdict| (key(verdict), verdict)).collect();
     distinct.into_values().collect()
