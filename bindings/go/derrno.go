@@ -100,7 +100,7 @@ func (v Verdict) given(facts Facts) Verdict {
 func (k Kind) Error() string { return k.String() }
 
 // A Code identifies an error. Codes can be compared with ==. dqlite reports most failures with
-// SQLite's numbers, so "database is locked" is Code{DomainSqlite, 5}.
+// SQLite's numbers, so "database is locked" is Code{DomainSQLite, 5}.
 type Code struct {
 	Domain Domain // 0 for a nil or unrecognized error
 	Native int32  // the system's own number
@@ -119,13 +119,13 @@ func newStatus(v Verdict, table Domain, native int32, context uint16) Status {
 	const firstOwn, notLeader, leadershipLost = 1001, 10250, 10506
 	domain := table
 	switch {
-	case table == DomainSqlite && (native == notLeader || native == leadershipLost):
+	case table == DomainSQLite && (native == notLeader || native == leadershipLost):
 		domain = DomainDqlite
 	case table != DomainDqlite || context == 0 || native >= firstOwn:
-	case Classify(DomainSqlite, native).Kind() == KindOK:
+	case Classify(DomainSQLite, native).Kind() == KindOK:
 		domain = 0 // a failure with the number 0 must not be SQLITE_OK
 	default:
-		domain = DomainSqlite
+		domain = DomainSQLite
 	}
 	return Status{v, Code{domain, native}, table, context}
 }

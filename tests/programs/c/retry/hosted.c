@@ -131,7 +131,7 @@ int main(void) {
 #ifndef __SANITIZE_THREAD__ // the sanitizer makes system calls of its own
     CHECK(child_succeeds(makes_no_system_call));
 #else
-    (void)makes_no_system_call;
+    (void)child_succeeds, (void)makes_no_system_call;
 #endif
     threads_share_a_budget();
     locks_exclude_each_other();
