@@ -566,20 +566,6 @@ static inline bool derrno_succeeded(struct derrno_status status) {
     return derrno_is_ok(derrno_classify(status));
 }
 
-// Internal: returns whether there is at most one operation, and no option contradicts it.
-static inline bool derrno_is_operation_(int operation) {
-    const int options = DERRNO_OP_TRANSACTION | DERRNO_OP_REREADS | DERRNO_OP_NEW_SESSION;
-    switch (operation & ~options) {
-    case 0:
-    case DERRNO_OP_WRITE:
-    case DERRNO_OP_READ:
-    case DERRNO_OP_IDEMPOTENT: return true;
-    case DERRNO_OP_UNIQUE: return !(operation & DERRNO_OP_REREADS);
-    case DERRNO_OP_SEVERAL_STEPS: return !(operation & (DERRNO_OP_TRANSACTION | DERRNO_OP_REREADS));
-    default: return false;
-    }
-}
-
 // An operation is an int and a verdict is not, so swapping the two does not compile. In C99, the
 // result is then false.
 #ifdef __cplusplus

@@ -144,6 +144,8 @@ func (v Verdict) mayBeOwnWrite() bool {
 	}, v.Kind())
 }
 
+var retryable = []Advice{AdviceRetryNow, AdviceBackoff, AdviceRefresh, AdviceReconnect, AdviceRedo}
+
 // obstacle returns why this failure must not be retried even if it was not applied.
 func (v Verdict) obstacle(op Operation) stopReason {
 	// A statement that is resent after a rollback would run outside its transaction.
@@ -151,7 +153,7 @@ func (v Verdict) obstacle(op Operation) stopReason {
 	switch {
 	case v.Unlisted():
 		return stopUnlisted
-	case v.Advice() < AdviceRetryNow || v.Advice() > AdviceRedo:
+	case !slices.Contains(retryable, v.Advice()):
 		return stopNotRetryable
 	case v.losesSession(op):
 		return stopSessionLost

@@ -171,12 +171,6 @@ impl Status {
         self.domain
     }
 
-    #[deprecated = "use `table_domain`"]
-    #[must_use]
-    pub const fn domain(self) -> Domain {
-        self.domain
-    }
-
     /// Replaces the context. A number that no context can have removes it.
     #[must_use]
     pub const fn with_context_number(self, number: u16) -> Status {

@@ -233,9 +233,12 @@ static inline void derrno_retry_cancel(struct derrno_retry *retry) {
 static inline void derrno_retry_init(struct derrno_retry *retry,
                                      struct derrno_retry_options options) {
     // The state machine checks the rest, and rejects an operation with every bit set.
+    const int others =
+        DERRNO_OP_READ | DERRNO_OP_IDEMPOTENT | DERRNO_OP_UNIQUE | DERRNO_OP_SEVERAL_STEPS;
+    const int forbidden = ~UINT8_MAX | (options.operation & DERRNO_OP_WRITE ? others : 0);
     const bool is_valid = (options.timeout_ms | options.min_pause_ms | options.max_pause_ms |
                            options.dedup_window_ms) >= 0 &&
-                          derrno_is_operation_(options.operation) &&
+                          !(options.operation & forbidden) &&
                           !(options.facts & ~DERRNO_ALL_FACTS_);
     const struct derrno_request_options converted = {
         derrno_retry_time_(options.timeout_ms),

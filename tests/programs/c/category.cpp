@@ -67,7 +67,7 @@ void conditions() {
     CHECK(derrno::classify(ec).is_unlisted() && ec.value() == -4711);
     ec = derrno::make_error_code(derrno_from_native(127, 7));
     CHECK(std::string(ec.category().name()) == "unknown" && ec == derrno::kind::unknown &&
-          derrno::to_status(ec).table_domain == 4711);
+          derrno::to_status(ec).table_domain == 127);
     ec = std::make_error_code(std::io_errc::stream);
     CHECK(derrno::classify(ec).is_unlisted() && ec != derrno::kind::unknown &&
           derrno::to_status(ec).native == ec.value());

@@ -284,6 +284,14 @@ fn defined_symbols(flag: &str, file: &Path) -> BTreeSet<String> {
         .collect()
 }
 
+/// A trailing underscore marks a name as private, but whatever a program links to is part of the ABI.
+#[test]
+fn the_library_exports_no_private_symbol() {
+    let mut symbols = defined_symbols("-D", &library().join("libderrno.so"));
+    symbols.retain(|name| name.ends_with('_'));
+    assert_eq!(symbols, BTreeSet::new());
+}
+
 #[test]
 fn both_libraries_define_what_the_headers_declare_and_nothing_else() {
     assert_eq!(

@@ -38,7 +38,7 @@ async fn check_codes(calls: Vec<(&str, Code, Call<'_>)>) -> Vec<Status> {
         let error = error.unwrap_or_else(|| panic!("{name} succeeded"));
         let status = derrno_clients::from_dyn::<std::io::Error>(&*error);
         println!("{status} <- {name}");
-        if status != code {
+        if !status.is(code) {
             wrong.push(format!(
                 "{name}: expected {code}, got {status} for {error:?}"
             ));

@@ -68,7 +68,7 @@ fn lookups(codes: impl Iterator<Item = Status>, classify: fn(Domain, i32) -> Ver
     let classify = black_box(classify);
     time(|| {
         all.iter()
-            .for_each(|code| _ = black_box(classify(code.domain(), code.native())))
+            .for_each(|code| _ = black_box(classify(code.table_domain(), code.native())))
     })
 }
 
