@@ -72,6 +72,11 @@ struct derrno_text_frame {
         DERRNO_KEEP_CALL_SITE_(); \
     } while (0)
 
+// Like DERRNO_LOG_PANIC(), but also keeps up to `size` bytes of the string `text`, or 880 if that is
+// less. Every 16 bytes take one slot of the journal. If `size` is the constant 0 or `text` is NULL,
+// no message is kept, and an optimizing compiler drops the string.
+#define DERRNO_LOG_PANIC_WITH_MESSAGE(text, size) DERRNO_LOG_PANIC_IN_(NULL, __LINE__, text, size)
+
 // Logs the start of the firmware. `reason` is one of the DERRNO_BOOT_RESET_* constants; any other
 // number is logged as DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's version number.
 // `build_id` points to the GNU build ID, or is NULL. The first four bytes of the ID are logged, so
@@ -170,13 +175,13 @@ static inline void derrno_log_confirm(const struct derrno_frame *frame);
     DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_status code, const uint32_t *args) { \
         derrno_log_at_(code, args, DERRNO_CALL_SITE_()); \
     } \
-    DERRNO_NOINLINE_ void derrno_log_panic_(uint32_t line, const char *file) { \
+    DERRNO_NOINLINE_ uint32_t derrno_log_panic_(uint32_t line, const char *file) { \
         struct derrno_backtrace_ backtrace; \
         backtrace.length = 0; \
         DERRNO_SCAN_CALLERS_(&backtrace); \
-        derrno_log_exception_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), line, \
-                              DERRNO_CAST(uint32_t, DERRNO_ADDRESS_(file)), 0, \
-                              DERRNO_ARCHITECTURE_, &backtrace); \
+        return derrno_log_exception_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), line, \
+                                     DERRNO_CAST(uint32_t, DERRNO_ADDRESS_(file)), 0, \
+                                     DERRNO_ARCHITECTURE_, &backtrace); \
     } \
     typedef char derrno_a_journal_has_1_to_255_slots_[(slots) >= 1 && (slots) <= 255 ? 1 : -1]
 
@@ -256,7 +261,7 @@ uint32_t derrno_log_lock_(void);
 void derrno_log_unlock_(uint32_t state);
 void derrno_log_at_(struct derrno_status code, const uint32_t *args, uint32_t site);
 void derrno_log_here_(struct derrno_status code, const uint32_t *args);
-void derrno_log_panic_(uint32_t line, const char *file);
+uint32_t derrno_log_panic_(uint32_t line, const char *file);
 // Repairs the journal, and logs a fatal boot code. `backtrace` may be NULL if `length` is 0.
 // Returns a handle for derrno_log_message_().
 uint32_t derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,
@@ -309,6 +314,14 @@ enum { DERRNO_STATUS_UNKNOWN_, DERRNO_STATUS_CFSR_, DERRNO_STATUS_MCAUSE_, DERRN
 #define DERRNO_CALL_SITE_() 0u
 #define DERRNO_KEEP_CALL_SITE_() (void)0
 #endif
+
+#define DERRNO_LOG_PANIC_IN_(file, line, text, size) \
+    do { \
+        const char *const derrno_text_ = (text); \
+        const uint32_t derrno_crash_ = derrno_log_panic_(line, file); \
+        if ((size) != 0 && derrno_text_) derrno_log_message_(derrno_crash_, derrno_text_, size); \
+        DERRNO_KEEP_CALL_SITE_(); \
+    } while (0)
 
 #define DERRNO_ARG_(value) DERRNO_CAST(uint32_t, value)
 // Yields `bit` if the promoted type of `value` is signed, without evaluating `value`.
@@ -366,9 +379,10 @@ static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
 
 // Logs a crash. `what` is the line, the status or the task, and `origin` is the file name or the
 // link register. Many crashes share one handler, so the first argument is a hash of the callers.
-static inline void derrno_log_exception_(int32_t native, uint32_t site, uint32_t what,
-                                         uint32_t origin, uint32_t address, uint32_t architecture,
-                                         const struct derrno_backtrace_ *backtrace) {
+static inline uint32_t derrno_log_exception_(int32_t native, uint32_t site, uint32_t what,
+                                             uint32_t origin, uint32_t address,
+                                             uint32_t architecture,
+                                             const struct derrno_backtrace_ *backtrace) {
     const uint32_t multiplier = 0x9e3779b1u, hash_mask = ~0xfu;
     uint32_t args[5], hash = origin * multiplier;
     size_t i;
@@ -378,7 +392,7 @@ static inline void derrno_log_exception_(int32_t native, uint32_t site, uint32_t
     args[2] = what;
     args[3] = origin;
     args[4] = address;
-    derrno_log_crash_(native, site, args, backtrace->addresses, backtrace->length);
+    return derrno_log_crash_(native, site, args, backtrace->addresses, backtrace->length);
 }
 
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address) {

@@ -93,6 +93,12 @@ impl Elf {
             .any(|section| section.data().is_ok_and(contains))
     }
 
+    /// Returns the size of all statics, including those that are not initialized.
+    pub fn ram_bytes(&self) -> u64 {
+        let uninitialized = self.0.section_by_name(".uninit");
+        self.writable_bytes() + uninitialized.map_or(0, |section| section.size())
+    }
+
     /// Returns the size of the writable statics, excluding the `.uninit` section.
     pub fn writable_bytes(&self) -> u64 {
         ["data", "bss"]

@@ -3,6 +3,7 @@
 //! Every function is inline or generic, so the journal's symbol is referenced only by programs that
 //! call one. Otherwise a library that merely enables the `logger` feature would fail to link.
 
+use core::fmt::{self, Write};
 use core::panic::PanicInfo;
 use core::sync::atomic::AtomicBool;
 use core::sync::atomic::Ordering::Relaxed;
@@ -34,10 +35,54 @@ const ARCHITECTURE_SHIFT: u32 = 1;
 const HASH_MASK: u32 = !0xf;
 const HASH_MULTIPLIER: u32 = 0x9e37_79b1;
 
-/// Logs a panic with its location and a backtrace. Call it from your own panic handler;
-/// [`crash_handlers!`](crate::crash_handlers) defines one that does.
+/// Logs a panic with its location and a backtrace, but not its message. Call it from your own panic
+/// handler; [`crash_handlers!`](crate::crash_handlers) defines one that does.
 #[inline(always)] // saves a place in the backtrace
 pub fn log_panic(info: &PanicInfo<'_>) {
+    panic(info);
+}
+
+/// Logs a panic like [`log_panic`], and keeps up to `N` bytes of its message, or 880 if that is
+/// less. The message ends at its first NUL.
+///
+/// This needs `N` bytes of stack, and links `core`'s formatting code. Every 16 bytes of the message
+/// take one slot of the journal. A message that panics while it is being formatted is left out, and
+/// so is that of the second panic.
+#[inline(always)]
+pub fn log_panic_with_message<const N: usize>(info: &PanicInfo<'_>) {
+    static FORMATTING: AtomicBool = AtomicBool::new(false);
+    // The crash is logged first, because formatting runs the application's code.
+    let crash = panic(info);
+    if N != 0 && !FORMATTING.load(Relaxed) {
+        FORMATTING.store(true, Relaxed);
+        log_message::<N>(crash, info);
+        FORMATTING.store(false, Relaxed);
+    }
+}
+
+#[inline(never)] // keeps the buffer off the stack until the crash is logged
+fn log_message<const N: usize>(crash: u32, info: &PanicInfo<'_>) {
+    /// The unused part of a buffer.
+    struct Rest<'a>(core::slice::IterMut<'a, u8>);
+
+    impl Write for Rest<'_> {
+        fn write_str(&mut self, text: &str) -> fmt::Result {
+            text.bytes().try_for_each(|byte| {
+                *self.0.next().ok_or(fmt::Error)? = byte;
+                Ok(())
+            })
+        }
+    }
+
+    // A full buffer has no NUL, which marks the message as cut off.
+    let mut text = [0; N];
+    let _ = write!(Rest(text.iter_mut()), "{}", info.message());
+    derrno_rt::log_message(crash, &text);
+}
+
+/// Logs a panic, and returns the handle for its message.
+#[inline(always)]
+fn panic(info: &PanicInfo<'_>) -> u32 {
     let args = info.location().map_or([0; 4], |location| {
         let file = location.file();
         [
@@ -48,7 +93,7 @@ pub fn log_panic(info: &PanicInfo<'_>) {
         ]
     });
     let (site, mut args) = (derrno_rt::site::<0>(), Args::new(args).pack());
-    log::<MAX_BACKTRACE>(boot::PANIC.native(), site, &mut args, stack());
+    log::<MAX_BACKTRACE>(boot::PANIC.native(), site, &mut args, stack())
 }
 
 /// Logs a processor fault from your own fault handler, without a backtrace.
@@ -99,7 +144,7 @@ pub fn fault(fault: &Fault) {
 /// Replaces the first argument with the identity of the crash, and logs it. The hash covers that
 /// argument, the link register or the file name, and the callers.
 #[inline(never)] // its buffer must be below `stack`, so that it is not searched
-fn log<const DEPTH: usize>(native: i32, site: u32, args: &mut PackedArgs, stack: Stack) {
+fn log<const DEPTH: usize>(native: i32, site: u32, args: &mut PackedArgs, stack: Stack) -> u32 {
     SKIP_CLOCK.store(CRASHING.load(Relaxed), Relaxed);
     CRASHING.store(true, Relaxed);
     let mut found = [0; DEPTH];
@@ -110,6 +155,7 @@ fn log<const DEPTH: usize>(native: i32, site: u32, args: &mut PackedArgs, stack:
     *identity = hash & HASH_MASK
         | ARCHITECTURE << ARCHITECTURE_SHIFT
         | if is_chained { IS_CHAINED } else { 0 };
-    derrno_rt::log_crash(native, site, args, found.get(..length).unwrap_or(&[]));
+    let crash = derrno_rt::log_crash(native, site, args, found.get(..length).unwrap_or(&[]));
     CRASHING.store(false, Relaxed);
+    crash
 }

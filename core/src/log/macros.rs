@@ -112,14 +112,20 @@ macro_rules! log {
 /// derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 /// ```
 ///
+/// With `message = 64` after the function, up to 64 bytes of a panic's message are kept too; see
+/// [`log_panic_with_message`](crate::log::log_panic_with_message).
+///
 /// If the program already has a panic handler, such as `panic-probe`, use
 /// [`fault_handler!`](crate::fault_handler) instead.
 #[macro_export]
 macro_rules! crash_handlers {
     ($reset:expr $(,)?) => {
+        $crate::crash_handlers!($reset, message = 0);
+    };
+    ($reset:expr, message = $size:expr $(,)?) => {
         #[panic_handler]
         fn derrno_panic(info: &::core::panic::PanicInfo<'_>) -> ! {
-            $crate::log::log_panic(info);
+            $crate::log::log_panic_with_message::<{ $size }>(info);
             ($reset)()
         }
 

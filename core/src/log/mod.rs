@@ -23,7 +23,7 @@
 //!
 //! | task | items | Cargo feature |
 //! | --- | --- | --- |
-//! | log errors, panics and faults to RAM that survives a reset | `journal!`, `log!`, `LogErr`, `crash_handlers!`, `Journal` | `logger` |
+//! | log errors, panics and faults to RAM that survives a reset | `journal!`, `log!`, `LogErr`, `crash_handlers!`, `fault_handler!`, `Journal` | `logger` |
 //! | keep them across a power loss | `Store`, `AsyncStore` | `store` |
 //! | send them on a byte stream | [`Record::encode_frame`], `Record::to_frame` | `heapless` for `to_frame` |
 //! | print them on a text console | [`Record::encode_text`] | |
@@ -61,7 +61,7 @@ pub use args::{Arg, Args, MAX_ARGS};
 pub use backtrace::{Backtrace, MAX_BACKTRACE};
 pub use boot::ResetReason;
 #[cfg(feature = "logger")]
-pub use crash::{log_fault, log_panic, log_watchdog};
+pub use crash::{log_fault, log_panic, log_panic_with_message, log_watchdog};
 #[cfg(feature = "heapless")]
 pub use frame::Frame;
 pub use frame::{FrameError, MAX_FRAME};

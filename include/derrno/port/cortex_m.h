@@ -104,16 +104,15 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
 #define DERRNO_WATCHDOG_HANDLER(name) DERRNO_EXCEPTION_HANDLER_(name, DERRNO_BOOT_WATCHDOG)
 
 // Defines the function that assert() calls when it fails. With newlib, `name` must be
-// __assert_func. It logs boot:PANIC with the file, the line and a backtrace, and then resets the
-// processor.
-#define DERRNO_ASSERT_HANDLER(name) \
+// __assert_func. It logs boot:PANIC with the file, the line, a backtrace and up to `size` bytes of
+// the condition's text, and then resets the processor. A size of 0 keeps no text and costs nothing.
+#define DERRNO_ASSERT_HANDLER(name, size) \
     DERRNO_HANDLER_LINKAGE_ __attribute__((noreturn)) void name(const char *, int, const char *, \
                                                                 const char *); \
     __attribute__((used, noinline)) void name(const char *file, int line, const char *function, \
                                               const char *condition) { \
         (void)function; \
-        (void)condition; \
-        derrno_log_panic_(DERRNO_CAST(uint32_t, line), file); \
+        DERRNO_LOG_PANIC_IN_(file, DERRNO_CAST(uint32_t, line), condition, size); \
         derrno_system_reset_(); \
     } \
     struct derrno_semicolon_

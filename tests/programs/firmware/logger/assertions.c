@@ -9,7 +9,7 @@
 #include "board.h"
 
 DERRNO_LOG_DEFINE(24);
-DERRNO_ASSERT_HANDLER(__assert_func);
+DERRNO_ASSERT_HANDLER(__assert_func, 32);
 
 #define FUNCTION __attribute__((noipa)) static void
 
@@ -24,7 +24,7 @@ FUNCTION start_radio(void) { assert(boot != 3 && "a message that is too long"); 
 
 // Vendors' libraries report every error through one function.
 __attribute__((noreturn)) FUNCTION error_handler(void) {
-    DERRNO_LOG_PANIC();
+    DERRNO_LOG_PANIC_WITH_MESSAGE("the HAL failed", 16);
     board_reset();
 }
 

@@ -18,8 +18,22 @@ fn main() {
     println!("cargo::rustc-link-arg-bins=-Tlink.x");
     println!("cargo::rustc-link-arg-bins=-Tderrno.x");
     println!("cargo::rustc-link-arg-bins=--build-id");
-    for program in ["assertions", "guide", "log_cost", "probe", "shared_uart"] {
+    for program in [
+        "assertions",
+        "guide",
+        "log_cost",
+        "probe",
+        "shared_uart",
+        "with-defmt-persist",
+        "with-panic-probe",
+    ] {
         println!("cargo::rustc-link-arg-bin={program}=-Tdefmt.x");
+    }
+    // Each of these crates gets 1 KiB in the middle of the Cortex-M3's RAM.
+    for (name, symbol) in [("panic", "_panic_dump"), ("defmt", "__defmt_persist")] {
+        for bound in ["start=0x20200000", "end=0x20200400"] {
+            println!("cargo::rustc-link-arg-bin=with-{name}-persist=--defsym={symbol}_{bound}");
+        }
     }
     println!("cargo::rustc-cfg=board=\"{board}\"");
     println!(

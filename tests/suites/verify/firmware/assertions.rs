@@ -52,8 +52,12 @@ fn in_rust() {
             ("read_sensor", "boot != 1", ""),
             ("read_sensor", "boot != 2", ""),
             ("start_radio", "boot != 3", ""),
-            ("mount_disk", "boot != 5", ""),
-            ("mount_disk", "boot != 6", ""),
+            ("mount_disk", "boot != 5", ": no superblock in boot 5"),
+            (
+                "mount_disk",
+                "boot != 6",
+                ": a message that is too long: éé...",
+            ),
         ];
         let source = "tests/programs/firmware/rust/src/bin/assertions.rs";
         assert_apart(&elf, &board.run(&elf).serial, source, &expected);
@@ -72,11 +76,15 @@ fn in_c() {
             &flags,
         );
         let expected = [
-            ("read_sensor", "boot != 1", ""),
-            ("read_sensor", "boot != 2", ""),
-            ("start_radio", "boot != 3", ""),
-            ("error_handler", "DERRNO_LOG_PANIC", ""),
-            ("error_handler", "DERRNO_LOG_PANIC", ""),
+            ("read_sensor", "boot != 1", ": boot != 1 && boot != 4"),
+            ("read_sensor", "boot != 2", ": boot != 2"),
+            (
+                "start_radio",
+                "boot != 3",
+                ": boot != 3 && \"a message that is ...",
+            ),
+            ("error_handler", "DERRNO_LOG_PANIC", ": the HAL failed"),
+            ("error_handler", "DERRNO_LOG_PANIC", ": the HAL failed"),
         ];
         let source = "tests/programs/firmware/logger/assertions.c";
         assert_apart(&elf, &BOARDS[1].run(&elf).serial, source, &expected);

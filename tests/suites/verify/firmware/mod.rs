@@ -6,6 +6,7 @@
 mod assertions;
 mod backtraces;
 mod c_logger;
+mod comparison;
 mod crashes;
 mod defmt;
 mod embassy;

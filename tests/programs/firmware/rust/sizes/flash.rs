@@ -18,6 +18,8 @@ fn halt(_: &core::panic::PanicInfo<'_>) -> ! {
 
 #[entry]
 fn main() -> ! {
+    // The store logs too, so the baseline must link the code that does.
+    JOURNAL.log_boot(black_box(derrno::log::ResetReason::PowerOn), 1);
     // Every real program already links `memcpy` and `memset`.
     let (mut to, from) = black_box(([0_u32; 64], [0; 64]));
     *black_box(&mut to) = *black_box(&from);

@@ -16,7 +16,7 @@ use board::send;
 use derrno::log::ResetReason;
 
 derrno::journal!(JOURNAL, slots = 24, clock = || 0);
-derrno::crash_handlers!(board::reset);
+derrno::crash_handlers!(board::reset, message = 32);
 
 #[inline(never)]
 fn read_sensor(boot: u16) {

@@ -134,7 +134,10 @@ fn encoders() {
         sequence: 1000,
         boot: 3,
         last_boot: 3,
-        firmware: derrno::log::Firmware { version: 7, image: 0xfeed_c0de },
+        firmware: derrno::log::Firmware {
+            version: 7,
+            image: 0xfeed_c0de,
+        },
         ..plain
     };
     measure("frame from a journal", &mut || {
