@@ -72,9 +72,9 @@ struct derrno_text_frame {
         DERRNO_KEEP_CALL_SITE_(); \
     } while (0)
 
-// Like DERRNO_LOG_PANIC(), but also keeps up to `size` bytes of the string `text`, or 880 if that is
-// less. Every 16 bytes take one slot of the journal. If `size` is the constant 0 or `text` is NULL,
-// no message is kept, and an optimizing compiler drops the string.
+// Like DERRNO_LOG_PANIC(), but also keeps up to `size` bytes of the string `text`, or 880 if that
+// is less. Every 16 bytes take one slot of the journal. If `size` is the constant 0 or `text` is
+// NULL, no message is kept, and an optimizing compiler drops the string.
 #define DERRNO_LOG_PANIC_WITH_MESSAGE(text, size) DERRNO_LOG_PANIC_IN_(NULL, __LINE__, text, size)
 
 // Logs the start of the firmware. `reason` is one of the DERRNO_BOOT_RESET_* constants; any other
