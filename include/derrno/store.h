@@ -344,9 +344,10 @@ static inline int derrno_store_read_cell_(const struct derrno_store *store, uint
     rc = store->flash_->read(store->flash_->context, cell * DERRNO_CELL_, words, DERRNO_CELL_);
     DERRNO_BARRIER_();
     guard[DERRNO_GUARD_READING_] = 0;
+    if (rc != 0) return DERRNO_STORE_FLASH;
     if (guard[DERRNO_GUARD_SUSPECT_] == (cell ^ DERRNO_GUARD_TAG_))
         guard[DERRNO_GUARD_SUSPECT_] = 0;
-    return rc == 0 ? 1 : DERRNO_STORE_FLASH;
+    return 1;
 }
 
 // Reads the entry at `*at`, and advances past it, or by one cell if it is not intact. Returns its

@@ -274,6 +274,7 @@ macro_rules! store {
                     }
                     $read_cell(&mut self.flash, offset, buffer, guard, cell)$(.$await)?
                         .map_err(StoreError::Flash)?;
+                    guard.was_read(cell);
                     cells += 1;
                 }
             }

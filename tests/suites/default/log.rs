@@ -292,7 +292,8 @@ fn the_tracker_reports_gaps_duplicates_and_restarts() {
                 missing: u32::MAX - 9,
             },
         ),
-        (record(0, 0, 1), Arrival::Late { recovered: 1 }), // not a gap of 9
+        (record(0, 0, 1), Arrival::Late { recovered: 1 }),
+        (record(0, 0, 2), Arrival::Restart { missing: 0 }), // not a gap of 9
     ] {
         assert_eq!(tracker.track(&record), arrival, "{record:?}");
     }

@@ -72,19 +72,23 @@ impl ReadGuard<'_> {
         self.state().0 == 0
     }
 
-    /// Runs `read`, which reads a cell.
+    /// Runs `read`, which reads a cell or polls such a read.
     #[inline(always)]
     pub(in crate::log) fn watch<T>(self, cell: usize, read: impl FnOnce() -> T) -> T {
-        let reading = cell as u32 ^ TAG;
-        self.0[READING].set(reading);
+        self.0[READING].set(cell as u32 ^ TAG);
         let result = read();
         // The read must not move below the next store.
         crate::log::keep_branch();
         self.0[READING].set(0);
-        if self.0[SUSPECT].get() == reading {
+        result
+    }
+
+    /// Clears a cell of suspicion, because it has been read.
+    #[inline(always)]
+    pub(in crate::log) fn was_read(self, cell: usize) {
+        if self.0[SUSPECT].get() == cell as u32 ^ TAG {
             self.0[SUSPECT].set(0);
         }
-        result
     }
 
     /// Allows the whole bank that starts at a cell to be read again.

@@ -1,6 +1,8 @@
 //! A simulated write-once NOR flash, whose operations can be interrupted.
 
 use std::cell::RefCell;
+use std::future::poll_fn;
+use std::task::Poll;
 
 use derrno_tests::random::Random;
 use embedded_storage::nor_flash::{ErrorType, NorFlash, NorFlashErrorKind, ReadNorFlash};
@@ -233,6 +235,16 @@ impl asynch::ReadNorFlash for Driver<'_> {
     const READ_SIZE: usize = UNIT;
 
     async fn read(&mut self, offset: u32, bytes: &mut [u8]) -> Outcome {
+        // The first poll only waits, as a driver might for a lock.
+        let mut has_waited = false;
+        poll_fn(|context| match std::mem::replace(&mut has_waited, true) {
+            true => Poll::Ready(()),
+            false => {
+                context.waker().wake_by_ref();
+                Poll::Pending
+            }
+        })
+        .await;
         ReadNorFlash::read(self, offset, bytes)
     }
 

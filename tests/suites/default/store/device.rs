@@ -6,9 +6,9 @@ use std::path::PathBuf;
 use std::pin::pin;
 use std::process::Command;
 use std::slice;
-use std::sync::LazyLock;
-use std::sync::atomic::{AtomicU32, AtomicUsize, Ordering::Relaxed};
-use std::task::{Context, Poll, Waker};
+use std::sync::atomic::{AtomicBool, AtomicU32, AtomicUsize, Ordering::Relaxed};
+use std::sync::{Arc, LazyLock};
+use std::task::{Context, Poll, Wake, Waker};
 
 use derrno::log::{AsyncStore, Journal, MAX_FRAME, Memory, Record, Store, StoreError};
 use derrno_tests::c::{WARNINGS, vendor, vendored};
@@ -123,7 +123,9 @@ impl Device {
         let (driver, range) = (Driver(&self.chip), START..START + size);
         match self.kind {
             Kind::Blocking => Store::open(driver, range, journal).map(AnyStore::Blocking),
-            Kind::Async => poll_once(AsyncStore::open(driver, range, journal)).map(AnyStore::Async),
+            Kind::Async => {
+                run_or_cancel(AsyncStore::open(driver, range, journal)).map(AnyStore::Async)
+            }
             Kind::C => {
                 let _ = journal.boot_count(); // recovers the journal, as the real lock would
                 from_c(self.open_in_c(size, PAGE as u32)).map(|_| AnyStore::C(self))
@@ -166,7 +168,7 @@ impl AnyStore<'_> {
     pub(super) fn save(&mut self) -> Result<()> {
         match self {
             AnyStore::Blocking(store) => store.save().map(drop),
-            AnyStore::Async(store) => poll_once(store.save()).map(drop),
+            AnyStore::Async(store) => run_or_cancel(store.save()).map(drop),
             AnyStore::C(device) => from_c(device.save_in_c()).map(drop),
         }
     }
@@ -174,7 +176,7 @@ impl AnyStore<'_> {
     pub(super) fn peek(&mut self) -> Result<Option<Record>> {
         match self {
             AnyStore::Blocking(store) => store.peek(),
-            AnyStore::Async(store) => poll_once(store.peek()),
+            AnyStore::Async(store) => run_or_cancel(store.peek()),
             AnyStore::C(device) => {
                 let mut frame = [0; MAX_FRAME];
                 let len = from_c(device.peek_in_c(&mut frame))?;
@@ -186,7 +188,7 @@ impl AnyStore<'_> {
     pub(super) fn confirm(&mut self, record: &Record) -> Result<()> {
         match self {
             AnyStore::Blocking(store) => store.confirm(record),
-            AnyStore::Async(store) => poll_once(store.confirm(record)),
+            AnyStore::Async(store) => run_or_cancel(store.confirm(record)),
             AnyStore::C(device) => from_c(device.confirm_in_c(record.sequence)).map(drop),
         }
     }
@@ -202,12 +204,24 @@ impl AnyStore<'_> {
     }
 }
 
-/// Polls a future, and cancels it if it is not ready.
-fn poll_once<T>(future: impl Future<Output = Result<T>>) -> Result<T> {
-    match pin!(future).poll(&mut Context::from_waker(Waker::noop())) {
-        Poll::Ready(output) => output,
-        Poll::Pending => Err(FLASH_ERROR),
+struct IsAwake(AtomicBool);
+
+impl Wake for IsAwake {
+    fn wake(self: Arc<Self>) {
+        self.0.store(true, Relaxed);
     }
+}
+
+/// Polls a future for as long as it asks for that, and cancels it if it is not ready by then.
+fn run_or_cancel<T>(future: impl Future<Output = Result<T>>) -> Result<T> {
+    let is_awake = Arc::new(IsAwake(AtomicBool::new(true)));
+    let (waker, mut future) = (Waker::from(is_awake.clone()), pin!(future));
+    while is_awake.0.swap(false, Relaxed) {
+        if let Poll::Ready(output) = future.as_mut().poll(&mut Context::from_waker(&waker)) {
+            return output;
+        }
+    }
+    Err(FLASH_ERROR)
 }
 
 fn from_c(code: c_int) -> Result<usize> {
