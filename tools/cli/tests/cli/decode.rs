@@ -239,7 +239,14 @@ fn the_fields_of_an_enum_are_printed_by_name() {
 #[test]
 fn devices_are_grouped_by_version_and_call_site() {
     let directory = directory("decode-group");
-    let reset = |version| Record::new(Status::from_code(boot::RESET_PIN), 0, [version, version]);
+    let reset = Record::new(Status::from_code(boot::RESET_PIN), 0, []);
+    let of = |version, record| Record {
+        firmware: Firmware {
+            version,
+            image: version,
+        },
+        ..record
+    };
     let error = |name, site| Record {
         site,
         count: 5,
@@ -247,9 +254,9 @@ fn devices_are_grouped_by_version_and_call_site() {
     };
     let (old, moved, new) = (error("errno:5", 2), error("errno:5", 4), error("raft:1", 6));
     for (name, records) in [
-        ("a.log", &[reset(9), old, old, reset(10), new][..]),
-        ("b.log", &[reset(10), moved, new]),
-        ("c.log", &[reset(10)]),
+        ("a.log", &[of(9, old), of(9, old), of(10, new)][..]),
+        ("b.log", &[of(10, moved), of(10, new)]),
+        ("c.log", &[of(10, reset)]),
         ("d.log", &[new]),
     ] {
         let mut log = Vec::new();
