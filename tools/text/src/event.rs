@@ -149,6 +149,14 @@ impl<'a> LineInfo<'a> {
     }
 }
 
+/// Returns the length of the timestamp and the collector's prefix at the start of a line, or 0.
+pub(crate) fn prefix_len(line: &[u8]) -> usize {
+    line.len()
+        - LineInfo::new(line, &mut TimestampCache::default())
+            .text
+            .len()
+}
+
 /// Returns the byte range of the event that contains `line`. The returned range starts at or after
 /// offset `from`.
 pub(crate) fn event_span<'a>(

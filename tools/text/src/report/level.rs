@@ -1,10 +1,12 @@
 //! Detects the level at which a line was logged.
 
+use std::cell::LazyCell;
 use std::ops::Range;
 use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, MatchKind};
 
+use crate::event::prefix_len;
 use crate::report::lines::line_at;
 
 /// The number of bytes that are searched for a level in a plain-text line and in a JSON object,
@@ -18,7 +20,8 @@ const MAX_JSON_LEN: usize = 4096;
 const HINTS: &[&str] = &[
     "WARN", "Warn", "warn", "WRN", "wrn", "ERR", "Err", "err", "FATA", "Fata", "fata", "FTL", "CRIT", "Crit", "crit",
     "SEVE", "PANI", "pani", "EMER", "emer", "ALER", "aler",
-    "\nW0", "\nW1", "\nE0", "\nE1", "\nF0", "\nF1", "W (", "E (", "vel\":4", "vel\":5", "vel\":6", "ITY\"",
+    "\nW0", "\nW1", "\nE0", "\nE1", "\nF0", "\nF1", " W0", " W1", " E0", " E1", " F0", " F1",
+    "W (", "E (", "vel\":4", "vel\":5", "vel\":6", "ITY\"",
 ];
 
 const LEVEL_KEYS: &[&str] = &["level\"", "\"severity\"", "\"levelname\"", "\"lvl\""];
@@ -168,15 +171,57 @@ fn json_value(line: &[u8], key: &str) -> Option<Range<usize>> {
     Some(start + 1..start + 1 + len.unwrap_or(string.len()))
 }
 
+/// Finds the first level in a line of text. A collector may have put a prefix before the program's
+/// own line, which may be in any format.
 fn parse_text(line: &[u8]) -> Option<Header> {
-    let start = skip_color(line, 0);
-    let (level, end) = parse_letter_level(&line[start..])
-        .map(|(level, len)| (level, start + len))
-        .or_else(|| find_level_name(line))?;
-    Some(Header {
+    let prefix = LazyCell::new(|| prefix_len(line));
+    // The prefix is measured only if the cheaper tests fail.
+    let starts_message = |at: usize| {
+        let before = &line[..at];
+        at == 0 || !before.contains(&b'"') && (before.ends_with(b"]: ") || at == *prefix)
+    };
+    let found = |level, end| Header {
         level,
         message: message_start(line, end)..line.len(),
-    })
+    };
+    // `colors` is the start of the color codes that directly precede `at`.
+    let (mut at, mut colors) = (0, 0);
+    while at < line.len() && (at < MAX_HEADER_LEN || at < MAX_HEADER_LEN + *prefix) {
+        if line[at] == b'{' && at > 0 && starts_message(at) {
+            let json = &line[at..line.len().min(at + MAX_JSON_LEN)];
+            if let Some(Header { level, message }) = parse_json(json) {
+                let message = at + message.start..at + message.end;
+                return Some(Header { level, message });
+            }
+        }
+        if !line[at].is_ascii_alphanumeric() {
+            match skip_color(line, at) {
+                end if end > at => at = end,
+                _ => (at, colors) = (at + 1, at + 1),
+            }
+            continue;
+        }
+        let start = at;
+        if let Some((level, len)) = parse_letter_level(&line[start..])
+            && starts_message(colors)
+        {
+            return Some(found(level, start + len));
+        }
+        at += line[at..]
+            .iter()
+            .take(MAX_HEADER_LEN)
+            .take_while(|b| b.is_ascii_alphanumeric())
+            .count();
+        if let Some(level) = level_from_name(&line[start..at])
+            && is_level(&line[..start], &line[start..at], &line[at..], || {
+                starts_message(start)
+            })
+        {
+            return Some(found(level, at));
+        }
+        colors = at;
+    }
+    None
 }
 
 /// Parses the one-letter level used by klog (`E1126 00:05:35.1 7 x.go:1] `) and ESP-IDF
@@ -200,32 +245,9 @@ fn parse_letter_level(line: &[u8]) -> Option<(Level, usize)> {
     ))
 }
 
-/// Finds the first level name in a line, and returns its level and end offset.
-fn find_level_name(line: &[u8]) -> Option<(Level, usize)> {
-    let mut at = 0;
-    while at < line.len().min(MAX_HEADER_LEN) {
-        if !line[at].is_ascii_alphanumeric() {
-            at = skip_color(line, at).max(at + 1);
-            continue;
-        }
-        let start = at;
-        at += line[at..]
-            .iter()
-            .take(MAX_HEADER_LEN)
-            .take_while(|b| b.is_ascii_alphanumeric())
-            .count();
-        if let Some(level) = level_from_name(&line[start..at])
-            && is_level(&line[..start], &line[start..at], &line[at..])
-        {
-            return Some((level, at));
-        }
-    }
-    None
-}
-
 /// Returns `true` if a word such as `error` is used as a log level, rather than as part of a
 /// sentence, an identifier or a path.
-fn is_level(before: &[u8], word: &[u8], after: &[u8]) -> bool {
+fn is_level(before: &[u8], word: &[u8], after: &[u8], is_first: impl Fn() -> bool) -> bool {
     if before.ends_with(b"level=") || before.ends_with(b"level=\"") || before.ends_with(b"lvl=") {
         return true;
     }
@@ -244,8 +266,8 @@ fn is_level(before: &[u8], word: &[u8], after: &[u8]) -> bool {
         // PostgreSQL's `LOG:` is a level, but the word is otherwise too common.
         (_, next) if word.eq_ignore_ascii_case(b"log") => is_upper_case && next == Some(&b':'),
         _ if is_upper_case => true,
-        // `error: ...` at the start of the line or of a syslog message
-        (_, Some(b':')) => before.is_empty() || before.ends_with(b"]: "),
+        // `error: ...` at the start of the message
+        (_, Some(b':')) => is_first(),
         _ => false,
     }
 }
@@ -319,6 +341,17 @@ fn skip_color(line: &[u8], at: usize) -> usize {
 mod tests {
     use super::*;
 
+    /// What journald, syslog, container runtimes and `kubectl logs --timestamps` put before a line.
+    const PREFIXES: [&str; 7] = [
+        "",
+        "Jan 05 10:00:00 node1 microk8s.daemon-kubelite[7]: ",
+        "2026-01-05T10:00:00+0000 node1 kubelite[7]: ",
+        "2026-01-05T10:00:00.000000+00:00 ip-10-0-0-1.eu-central-1.compute.internal microk8s.daemon-k8s-dqlite[1234567]: ",
+        "2026-01-05T10:00:00.000000000Z stderr F ",
+        "2026-01-05T10:00:00.000000000Z stdout P ",
+        "2026-01-05T10:00:00.000000000Z ",
+    ];
+
     /// Returns the level and the message. The line is placed second in its block, so that it
     /// must pass the `HINTS` prefilter.
     fn parse(line: &str) -> Option<(&'static str, String)> {
@@ -367,6 +400,7 @@ mod tests {
             ),
             ("error", "Nov 26 00:05:35 host sshd[7]: error: it broke"),
             ("error", "ERROR:it broke"),
+            ("error", "error: it broke"),
             (
                 "warning",
                 "time=\"2026-11-26T00:05:35Z\" level=warning msg=it broke",
@@ -380,7 +414,9 @@ mod tests {
                 r#"{"log":"00:05:35 ERROR it broke","stream":"stderr"}"#,
             ),
         ] {
-            assert_eq!(parse(line), Some((level, "it broke".to_owned())), "{line}");
+            for line in PREFIXES.map(|prefix| format!("{prefix}{line}")) {
+                assert_eq!(parse(&line), Some((level, "it broke".to_owned())), "{line}");
+            }
         }
     }
 
@@ -396,7 +432,13 @@ mod tests {
             "\tat org.x.Status ERROR",
             r#"{"level":"info","msg":"ERROR"}"#,
         ] {
-            assert_eq!(parse(line), None, "{line}");
+            // Only an indentation at the start of the line marks a stack frame.
+            for prefix in PREFIXES
+                .iter()
+                .filter(|one| one.is_empty() || !line.starts_with('\t'))
+            {
+                assert_eq!(parse(&format!("{prefix}{line}")), None, "{prefix}{line}");
+            }
         }
     }
 

@@ -21,7 +21,7 @@ impl Log<'_> {
         files.map(|(name, _)| name.as_str()).collect()
     }
 
-    /// Returns sentences on the share of errors that were recognized, unreadable inputs, unknown
+    /// Returns sentences on the number of errors that were recognized, unreadable inputs, unknown
     /// time zones and masking.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
@@ -29,10 +29,11 @@ impl Log<'_> {
         let known = summary.recognized();
         let mut notes = vec![match known + summary.unrecognized() {
             0 => "derrno found no line with a level of WARN or above.".to_owned(),
+            // This is not a share of the log's errors, because some may have no level.
             all => format!(
-                "derrno recognized {known} of {} at level WARN or above ({}%).",
+                "derrno found {} with a level of WARN or above, and recognized {known}. Errors \
+                 without a level are not in these counts.",
                 plural(all, "event"),
-                known * 100 / all
             ),
         }];
         let mut note = |text: &str, files: Vec<&str>| {
