@@ -12,7 +12,7 @@ import tempfile
 from pathlib import Path
 
 SYSTEMS = Path(__file__).parent.parent / "systems"
-LOGS = ["dqlite", "etcd", "fluss", "kafka", "nats", "zookeeper"]
+LOGS = ["dqlite", "fluss", "nats", "zookeeper"]
 LINES = {
     "a client error": "KeeperErrorCode = ConnectionLoss for /app/lock",
     "a server warning": "[WRN] Healthcheck failed: JetStream is not current with the meta leader",

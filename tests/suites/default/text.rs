@@ -149,6 +149,8 @@ fn expanded(pattern: &str) -> String {
 /// Returns the log lines that a client can print for a row's text, each paired with the name of its
 /// format.
 fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
+    // This template has only generic words around its wildcard, so it requires its number.
+    let requires_number = text == "sequence {seq} not found";
     let text = expanded(text);
     let (native, status) = (row.native(), row.http_status());
     // If the text is not an error, is a single word, or ends with a placeholder that would absorb a
@@ -156,6 +158,9 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
     let open = client == Client::SQLITE3_ERRMSG && text.ends_with("x7");
     if row.verdict().is_ok() || open || text == "interrupted" {
         return vec![("", text)];
+    }
+    if requires_number {
+        return vec![("the CLI", format!("nats: error: {text} ({native})"))];
     }
     let class = row.raised_as().map_or("APIError", |class| class.name());
     match (client, row.status().table_domain()) {
@@ -266,13 +271,7 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
                 format!("org.apache.kafka.common.errors.{text}: x"),
             )]
         }
-        (Client::KAFKA_PYTHON, _) => vec![
-            (
-                "with its path",
-                format!("kafka.errors.{text}: [Error {native}] {text}: x"),
-            ),
-            ("its message", format!("[Error {native}] {text}")),
-        ],
+        (Client::KAFKA_PYTHON, _) => vec![("with its path", format!("kafka.errors.{text}: x"))],
         (Client::RDKAFKA, _) => vec![
             ("", text.clone()),
             (
@@ -306,43 +305,10 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
         ],
         // These texts could come from any database, so each line has a PostgreSQL client name or
         // severity prefix.
-        (Client::POSTGRES, _) => {
-            let shown = Status::new(Domain::SQLSTATE, native).to_string();
-            let characters = &shown["sqlstate:".len()..][..5];
-            let class = row
-                .aliases()
-                .find(|alias| !alias.contains('_') && *alias != characters);
-            vec![
-                ("psql", format!("ERROR:  {text}")),
-                ("psql, verbose", format!("ERROR:  {characters}: {text}")),
-                (
-                    "the log with %e",
-                    format!("2026-11-26 09:00:00 UTC [7] {characters} ERROR:  {text}"),
-                ),
-                ("lib/pq", format!("pq: {text}")),
-                ("pgx", format!("ERROR: {text} (SQLSTATE {characters})")),
-                (
-                    "JDBC",
-                    format!("org.postgresql.util.PSQLException: ERROR: {text}"),
-                ),
-                (
-                    "JDBC, its state",
-                    format!("x failed: y SQLState: {characters}"),
-                ),
-                (
-                    "PDO",
-                    format!("SQLSTATE[{characters}]: Y: 7 ERROR:  {text}"),
-                ),
-                (
-                    "psycopg",
-                    format!("psycopg.errors.{}: {text}", class.unwrap_or("Error")),
-                ),
-                (
-                    "psycopg, its class",
-                    format!("raise psycopg.errors.{}", class.unwrap_or("Error")),
-                ),
-            ]
-        }
+        (Client::POSTGRES, _) => vec![
+            ("psql", format!("ERROR:  {text}")),
+            ("lib/pq", format!("pq: {text}")),
+        ],
         (Client::LIBPQ, _) => vec![
             ("psql", format!("psql: error: {text}")),
             (

@@ -85,28 +85,18 @@ fn normalize_placeholders(text: &str) -> String {
     filled + rest
 }
 
-/// Compares the translations of strerror and PostgreSQL messages with Debian's catalogs.
+/// Compares the translations of strerror messages with Debian's catalogs.
 #[test]
 fn translations_match_the_catalogs() {
     let mut table = BTreeSet::new();
     for language in ["de", "es", "fr", "ja", "ru", "zh_CN"] {
-        let of = |name: &str| {
-            catalog(&format!(
-                "usr/share/locale/{language}/LC_MESSAGES/{name}.mo"
-            ))
-        };
-        let (libc, postgres) = (of("libc"), of("postgres-15"));
-        for row in [Domain::ERRNO, Domain::GAI, Domain::SQLSTATE]
+        let catalog = catalog(&format!("usr/share/locale/{language}/LC_MESSAGES/libc.mo"));
+        for row in [Domain::ERRNO, Domain::GAI]
             .iter()
             .filter_map(|domain| domain.table())
         {
             for row in row.rows().filter(|row| !row.verdict().is_ok()) {
-                let catalog = if row.status().table_domain() == Domain::SQLSTATE {
-                    &postgres
-                } else {
-                    &libc
-                };
-                let clients = [Client::STRERROR, Client::GAI_STRERROR, Client::POSTGRES];
+                let clients = [Client::STRERROR, Client::GAI_STRERROR];
                 for (_, text) in derrno_codes::prints(&row)
                     .iter()
                     .filter(|(client, _)| clients.contains(client))
@@ -130,17 +120,10 @@ fn translations_match_the_catalogs() {
         }
     }
     // When upstream rewords a message, the old text stays in the file under "Earlier releases",
-    // because older servers still print it.
-    let current = |path| {
-        read(path)
-            .split("# Earlier releases")
-            .next()
-            .unwrap_or_default()
-            .to_owned()
-    };
-    let files =
-        current("systems/errno/translations.tsv") + &current("systems/sqlstate/translations.tsv");
-    let listed: BTreeSet<_> = files
+    // because older releases still print it.
+    let file = read("systems/errno/translations.tsv");
+    let current = file.split("# Earlier releases").next().unwrap_or_default();
+    let listed: BTreeSet<_> = current
         .lines()
         .filter(|line| !line.starts_with('#'))
         .map(str::to_owned)
@@ -152,55 +135,4 @@ fn translations_match_the_catalogs() {
         only(&table, &listed),
         only(&listed, &table)
     );
-}
-
-/// Every text in sentences.tsv must be in PostgreSQL's catalogs, and must have the same SQLSTATE
-/// as in the rows.
-#[test]
-fn postgresql_texts_match_its_catalogs() {
-    let of =
-        |name: &str| catalog(&format!("usr/share/locale/de/LC_MESSAGES/{name}.mo")).into_keys();
-    // An entry with a plural form contains both forms, separated by a NUL.
-    let singular = |text: String| text.split('\0').next().unwrap_or_default().to_owned();
-    let known: BTreeSet<_> = of("postgres-15")
-        .chain(of("plpgsql-15"))
-        .map(singular)
-        .collect();
-    let table = read("systems/sqlstate/sentences.tsv");
-    let table: BTreeMap<_, _> = table
-        .lines()
-        .filter_map(|line| line.strip_prefix("sqlstate:")?.split_once('\t'))
-        .map(|(state, text)| (text, state))
-        .collect();
-    assert!(table.len() > 2000, "only {} texts", table.len());
-    let unknown: Vec<_> = table
-        .keys()
-        .filter(|text| !known.contains(**text))
-        .collect();
-    assert!(
-        unknown.is_empty(),
-        "not in the catalogs of PostgreSQL 15: {unknown:#?}"
-    );
-    let mut compared = 0;
-    for row in Domain::SQLSTATE
-        .table()
-        .into_iter()
-        .flat_map(|table| table.rows())
-    {
-        for (_, text) in derrno_codes::prints(&row)
-            .iter()
-            .filter(|(client, _)| *client == Client::POSTGRES)
-        {
-            let Some(state) = table.get(normalize_placeholders(text).as_str()) else {
-                continue;
-            };
-            let code = row.status().with_context_number(0).to_string();
-            assert!(
-                code.contains(&format!(":{state} ")),
-                "{text}: {code}, and {state} in systems/sqlstate/sentences.tsv"
-            );
-            compared += 1;
-        }
-    }
-    assert!(compared > 20, "only {compared} texts were compared");
 }

@@ -20,45 +20,11 @@ pub(crate) fn strerror_translations(row: &Row) -> Texts {
         .collect()
 }
 
-pub(crate) fn postgres_translations(row: &Row) -> Texts {
-    codes::translations(row)
-        .map(|text| (Client::POSTGRES, text.into()))
-        .collect()
-}
-
 /// Fauna error names that contain a space belong to FQL v4.
 pub(crate) fn fauna(row: &Row) -> Texts {
     let is_base = row.status().table_domain() == Domain::FAUNA && row.context_number() == 0;
     let v4_names = codes::names(row).filter(|name| is_base && name.contains(' '));
     v4_names.map(|name| (Client::FQL_V4, name.into())).collect()
-}
-
-/// Derives the formats of kafka-python (`[Error 6] NotLeaderForPartitionError`), kafka-go
-/// (`[6] Not Leader For Partition`) and ruby-kafka (`Kafka::UnknownMemberId`).
-pub(crate) fn kafka(row: &Row) -> Texts {
-    let classes = codes::prints(row)
-        .iter()
-        .filter(|(client, _)| *client == Client::KAFKA_PYTHON);
-    let classes = classes
-        .map(|(client, class)| (*client, format!("[Error {}] {class}", row.native()).into()));
-    let names = || {
-        codes::names(row)
-            .filter(|name| row.context_number() == 0 && row.native() > 0 && name.contains('_'))
-    };
-    let go = names().map(|name| {
-        format!(
-            "[{}] {}",
-            row.native(),
-            name.replace('_', " ").to_ascii_lowercase()
-        )
-    });
-    let ruby = names().map(|name| ["Kafka::"].into_iter().chain(name.split('_')).collect());
-    classes
-        .chain(
-            go.chain(ruby)
-                .map(|text: String| (Client::LOG, text.into())),
-        )
-        .collect()
 }
 
 /// Some clients print MQTT 5 reasons as identifiers: `SessionTakenOver` in MQTTnet,
@@ -86,22 +52,13 @@ pub(crate) fn nats(row: &Row) -> Texts {
         .collect()
 }
 
-/// redis-py omits the `ERR` prefix. A raw Redis reply consists of the error name followed by the
-/// message.
+/// A Redis reply consists of the error name followed by the message.
 pub(crate) fn redis(row: &Row) -> Texts {
-    let text = row
-        .text()
-        .strip_prefix("ERR ")
-        .filter(|_| row.context_number() != 0);
-    let prints = |text| {
-        ["{path}ResponseError", "of pipeline caused error"]
-            .map(|prefix| (Client::LOG, format!("{prefix}: {text}").into()))
-    };
     let bare = codes::prints(row)
         .iter()
         .filter(|(client, _)| *client == Client::REDIS);
-    let bare = bare.map(|(client, text)| (*client, format!("{} {text}", row.name()).into()));
-    text.into_iter().flat_map(prints).chain(bare).collect()
+    bare.map(|(client, text)| (*client, format!("{} {text}", row.name()).into()))
+        .collect()
 }
 
 /// For an extended code, `sqlite3_errstr` returns the primary code's message. That message is added

@@ -55,7 +55,7 @@ pub(crate) struct Variant {
     pub(crate) conditions: &'static [Condition],
 }
 
-/// A message format that contains the code's number or name, such as `rpc error: code={name}`.
+/// A message format that contains the code's number or name, such as `err_code={number}`.
 ///
 /// The text before the first `{` or `=` is the prefix, which is added to the search index. The rest
 /// may contain:
@@ -70,8 +70,6 @@ pub(crate) struct Variant {
 /// | `{hex}` | three or more hexadecimal digits, without `0x` |
 /// | `{name}` | a code's name in any known spelling, or its number |
 /// | `{text}` | a row's error message, up to the last quote if it is quoted and otherwise to the end of the line |
-/// | `{sentence}` | a PostgreSQL server message |
-/// | `{state}` | a five-character SQLSTATE, which may also precede the prefix, separated by a space |
 pub(crate) struct CodeForm {
     pub(crate) domain: Domain,
     /// The patterns, in lower case. All of them use the same rules.

@@ -49,7 +49,6 @@ mod recognize;
 pub mod report;
 mod row_texts;
 mod scan;
-mod sentences;
 mod stopwords;
 mod time;
 mod untrusted;
@@ -57,7 +56,6 @@ mod untrusted;
 #[rustfmt::skip]
 mod generated {
     pub(crate) mod patterns;
-    pub(crate) mod sentences;
     pub(crate) mod translations;
 }
 

@@ -1,18 +1,17 @@
-//! Parses a code that follows a fixed prefix, as in `rpc error: code = Unavailable` or
+//! Parses a code that follows a fixed prefix, as in `err_code=10059` or
 //! `(os error 28)`.
 
 use std::ops::Range;
 
-use derrno::{Domain, Status, Table};
+use derrno::{Status, Table};
 
 use crate::filter::Filter;
 use crate::finding::Evidence;
 use crate::form::{CodeForm, is_self_identifying};
 use crate::line::{Line, is_word, number};
-use crate::{row_texts, sentences};
+use crate::row_texts;
 
-/// The maximum number of bytes that `{*}` matches. This must be enough to skip the debug data
-/// before the code in a GOAWAY message.
+/// The maximum number of bytes that `{*}` matches.
 const MAX_WILDCARD_LEN: usize = 160;
 
 /// An element of a [`CodeForm`] pattern after its prefix.
@@ -26,11 +25,7 @@ enum Step {
     Status,
     Hex,
     Name,
-    /// Any text, followed by a code name. The first name found is used.
-    LaterName,
     Text,
-    Sentence,
-    State,
 }
 
 /// A parsed pattern of a [`CodeForm`].
@@ -41,8 +36,6 @@ pub(crate) struct NumberFormat {
     pub(crate) prefix: &'static str,
     /// The number of trailing digits in the prefix that belong to the error number.
     digits: usize,
-    /// Whether a five-character SQLSTATE precedes the prefix.
-    after_state: bool,
     steps: Vec<Step>,
 }
 
@@ -57,15 +50,13 @@ pub(crate) struct ParsedCode {
     pub(crate) span: Range<usize>,
 }
 
-const PLACEHOLDERS: [(&str, Step); 9] = [
+const PLACEHOLDERS: [(&str, Step); 7] = [
     ("{words}", Step::Words),
     ("{number}", Step::Number),
     ("{status}", Step::Status),
     ("{hex}", Step::Hex),
     ("{name}", Step::Name),
     ("{text}", Step::Text),
-    ("{sentence}", Step::Sentence),
-    ("{state}", Step::State),
     ("=", Step::Separators),
 ];
 
@@ -83,13 +74,10 @@ impl NumberFormat {
     }
 
     fn new(form: &'static CodeForm, pattern: &'static str) -> NumberFormat {
-        let without_state = pattern.strip_prefix("{state} ");
-        let (prefix, mut rest) = split_at_placeholder(without_state.unwrap_or(pattern));
+        let (prefix, mut rest) = split_at_placeholder(pattern);
         let mut steps = Vec::new();
         while !rest.is_empty() {
-            let (step, after) = if let Some(after) = rest.strip_prefix("{*}{name}") {
-                (Step::LaterName, after)
-            } else if let Some(after) = rest.strip_prefix("{*}") {
+            let (step, after) = if let Some(after) = rest.strip_prefix("{*}") {
                 let (literal, after) = split_at_placeholder(after);
                 (Step::UpTo(literal.to_owned()), after)
             } else if let Some((placeholder, step)) = PLACEHOLDERS
@@ -115,7 +103,6 @@ impl NumberFormat {
             pattern,
             prefix,
             digits,
-            after_state: without_state.is_some(),
             steps,
         }
     }
@@ -133,20 +120,9 @@ impl NumberFormat {
     /// Parses the code that follows the prefix. `prefix` is the span of the prefix in the line.
     pub(crate) fn parse(&self, line: &Line<'_>, prefix: &Range<usize>) -> Option<ParsedCode> {
         let (domain, table) = (self.form.domain, self.form.domain.table()?);
-        let mut start = prefix.start;
         let mut at = prefix.end - self.digits;
         let mut found: Option<(Status, Evidence)> = None;
         let (mut parsed_number, mut is_listed) = (None, true);
-        if self.after_state {
-            start = prefix
-                .start
-                .checked_sub(6)
-                .filter(|at| line.byte(at + 5) == b' ')?;
-            found = Some((self.form.code)(
-                domain,
-                parse_sqlstate(line, start, domain)?,
-            )?);
-        }
         for step in &self.steps {
             let rest = line.slice(at..line.bytes.len());
             match step {
@@ -164,7 +140,7 @@ impl NumberFormat {
                         .count();
                     at += (len > 0).then_some(len)?;
                 }
-                Step::UpTo(literal) => at += wildcard_range(rest).find(literal)? + literal.len(),
+                Step::UpTo(literal) => at += wildcard_len(rest, literal)? + literal.len(),
                 Step::Words => at += filler_len(rest),
                 Step::Number | Step::Status => {
                     let (number, len) = number(rest)?;
@@ -219,18 +195,6 @@ impl NumberFormat {
                     found = Some((code, Evidence::Number));
                     at += len;
                 }
-                Step::LaterName => {
-                    let starts_name = |offset: &usize| {
-                        !is_word(line.before(at + offset))
-                            && line.byte(at + offset).is_ascii_uppercase()
-                    };
-                    let mut offsets = (0..wildcard_range(rest).0.len()).filter(starts_name);
-                    let (offset, (code, len)) = offsets.find_map(|offset| {
-                        Some((offset, parse_name(table, rest.get(offset..)?)?))
-                    })?;
-                    found = Some((code, Evidence::Number));
-                    at += offset + len;
-                }
                 Step::Text => {
                     let len = message_len(rest, line.before(at));
                     let text = rest.get(..len)?.trim_ascii();
@@ -247,17 +211,6 @@ impl NumberFormat {
                     // If there is a number, the span ends after the number.
                     at += if parsed_number.is_none() { len } else { 0 };
                 }
-                Step::Sentence => {
-                    let (code, len) = sentences::find(rest)?;
-                    found = Some((code, Evidence::Text));
-                    at += len;
-                }
-                Step::State => {
-                    let native = parse_sqlstate(line, at, domain)?;
-                    found = Some((self.form.code)(domain, native)?);
-                    parsed_number = Some(native);
-                    at += 5;
-                }
             }
         }
         let (code, evidence) = found.filter(|(code, _)| !code.verdict().is_ok())?;
@@ -271,12 +224,8 @@ impl NumberFormat {
             evidence,
             number: parsed_number,
             is_listed,
-            span: start..at,
+            span: prefix.start..at,
         })
-    }
-
-    pub(crate) fn has_sentence(&self) -> bool {
-        matches!(self.steps.last(), Some(Step::Sentence))
     }
 
     fn has_text(&self) -> bool {
@@ -315,20 +264,12 @@ fn split_at_placeholder(pattern: &str) -> (&str, &str) {
     pattern.split_at(end)
 }
 
-/// The range of text that `{*}` may match.
-struct WildcardRange<'a>(&'a [u8]);
-
-fn wildcard_range(rest: &[u8]) -> WildcardRange<'_> {
+/// Returns the length of the text that `{*}` matches before `literal`.
+fn wildcard_len(rest: &[u8], literal: &str) -> Option<usize> {
     let rest = rest.get(..MAX_WILDCARD_LEN).unwrap_or(rest);
-    WildcardRange(rest.split(|b| *b == b'\n').next().unwrap_or(rest))
-}
-
-impl WildcardRange<'_> {
-    fn find(&self, literal: &str) -> Option<usize> {
-        self.0
-            .windows(literal.len().max(1))
-            .position(|at| at.eq_ignore_ascii_case(literal.as_bytes()))
-    }
+    let line = rest.split(|b| *b == b'\n').next()?;
+    line.windows(literal.len().max(1))
+        .position(|at| at.eq_ignore_ascii_case(literal.as_bytes()))
 }
 
 /// Returns the length of the leading filler words, including the space before each word and a
@@ -368,18 +309,4 @@ fn message_len(rest: &[u8], before: u8) -> usize {
     rest.iter()
         .position(|b| matches!(b, b'\r' | b'\n' | b'"' | b'\\'))
         .unwrap_or(rest.len())
-}
-
-/// Parses a five-character SQLSTATE, which consists of digits and upper-case letters, into its
-/// native number.
-fn parse_sqlstate(line: &Line<'_>, at: usize, domain: Domain) -> Option<i32> {
-    let characters = line.slice(at..at + 5);
-    let is_valid = |b: &u8| b.is_ascii_digit() || b.is_ascii_uppercase();
-    let is_whole_word = !is_word(line.before(at)) && !is_word(line.byte(at + 5));
-    let characters = std::str::from_utf8(characters)
-        .ok()
-        .filter(|text| text.len() == 5)?;
-    domain
-        .parse_native(characters)
-        .filter(|_| is_whole_word && characters.bytes().all(|b| is_valid(&b)))
 }

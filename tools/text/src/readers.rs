@@ -2,7 +2,7 @@
 //! `patterns.toml` refer to these functions.
 
 use derrno::codes::errno::Platform;
-use derrno::codes::{errno, gai, mbedtls, modem, mosquitto, mqtt, paho, sqlstate};
+use derrno::codes::{errno, gai, mbedtls, modem, mosquitto, mqtt, paho};
 use derrno::{Code, Domain, Status};
 
 use crate::finding::Evidence;
@@ -238,21 +238,4 @@ pub(crate) fn sqlite_primary(code: Status, number: i32) -> Option<(Status, Evide
     } else {
         sqlite_extended(code, number)
     }
-}
-
-/// Accepts an SQLSTATE if the code or its class is listed in the table. This excludes classes that
-/// PostgreSQL does not use.
-pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
-    let code = Status::new(domain, number);
-    let verdict = code.verdict();
-    let is_known = !verdict.is_unlisted() || verdict != derrno::codes::sqlstate::classify(-1);
-    (is_known && !verdict.is_ok()).then_some((code, Evidence::Number))
-}
-
-/// Maps any number to a connection failure.
-pub(crate) fn sqlstate_not_connected(_: Domain, _: i32) -> Option<(Status, Evidence)> {
-    Some((
-        Status::from_code(sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-        Evidence::Status,
-    ))
 }

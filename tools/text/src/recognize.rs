@@ -25,7 +25,7 @@ use crate::event::sort_root_cause_first;
 use crate::filter::Filter;
 use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning, Origin, TieBreak};
 use crate::findings::Findings;
-use crate::form::{Condition, is_self_identifying};
+use crate::form::is_self_identifying;
 use crate::groups;
 use crate::hit::{Hit, Matched, NamedSystems};
 use crate::line::{Boundary, Line, is_word};
@@ -300,22 +300,6 @@ impl Recognizer {
     ) -> Option<Option<Finding>> {
         let format = &self.dictionary.numbers[i];
         let domain = Domains::from_slice(&[format.form.domain]);
-        // Many lines contain `error: `, and looking up the message after it is expensive.
-        if format.has_sentence() {
-            let may_hold = |condition: &Condition| match condition {
-                Condition::Named => named.domains.union(named.inside).intersects(domain),
-                Condition::Mentions(words) => line.mentions(words),
-                _ => true,
-            };
-            let mut accepting = format
-                .form
-                .rules
-                .iter()
-                .copied()
-                .flatten()
-                .filter(|rule| rule.1.is_some());
-            accepting.find(|(conditions, _)| conditions.iter().all(may_hold))?;
-        }
         let parsed = format.parse(line, prefix)?;
         let hit = Hit::new(
             line,

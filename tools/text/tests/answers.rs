@@ -116,23 +116,6 @@ fn a_failure_of_the_socket_below_tls_has_several_candidate_causes() {
 }
 
 #[test]
-fn a_conclusive_match_outranks_a_longer_pattern() {
-    let broad = "http2: server sent GOAWAY and closed the connection; LastStreamID=1, ErrCode=ENHANCE_YOUR_CALM";
-    let line = format!(r#"{broad}, debug="too_many_pings""#);
-    let (code, answer) = answer(&line);
-    let expected = derrno_codes::cause_in(
-        &code.and_then(Status::row).expect("a row"),
-        "too_many_pings",
-    );
-    let best = answer
-        .cause
-        .as_ref()
-        .or(answer.candidates.first())
-        .expect("a cause");
-    assert_eq!(Some(&*best.summary), expected.map(|cause| cause.summary));
-}
-
-#[test]
 fn the_platform_determines_numbering_and_advice() {
     assert_eq!(
         answer("E (412) sdmmc_cmd: sdmmc_card_init: send_scr returned 0x109").0,
@@ -212,8 +195,8 @@ fn fields_that_a_remote_party_controls_yield_no_finding() {
 fn errors_next_to_untrusted_fields_are_still_found() {
     for (expected, line) in [
         (
-            "http:404",
-            r#"10.0.0.1 - - [10/Oct/2026:13:55:36 +0000] "GET /a HTTP/1.1" 404 7 "-" "SQLITE_CORRUPT""#,
+            "errno:32",
+            r#"[info] send() failed (32: Broken pipe), client: 10.0.0.1, request: "GET /SQLITE_CORRUPT HTTP/1.1""#,
         ),
         ("sqlite:11", "failed to create user: SQLITE_CORRUPT"),
         ("sqlite:11", r#"user=bob path="/a" error="SQLITE_CORRUPT""#),
@@ -233,7 +216,6 @@ fn a_symptom_alone_does_not_confirm_a_cause() {
         r#"FATAL:  could not open lock file "/run/postgresql/.s.PGSQL.5432.lock": Permission denied"#,
         "SQLSTATE[HY000] [2002] Connection refused",
         "SQLSTATE[HY000] [2002] Permission denied",
-        "job 7 last_error: ERROR 1062 (23000): Duplicate entry '1' for key 'PRIMARY'",
     ] {
         assert_eq!(answer(line).1.cause, None, "{line}");
     }
@@ -241,10 +223,7 @@ fn a_symptom_alone_does_not_confirm_a_cause() {
 
 #[test]
 fn the_standard_error_message_does_not_match_a_cause() {
-    for line in [
-        "ERROR 1045 (28000): Access denied for user 'web'@'localhost' (using password: YES)",
-        r#"ERROR:  relation "orders" already exists"#,
-    ] {
+    for line in ["KeeperErrorCode = NoNode for /a", "nats: stream not found"] {
         let answer = answer(line).1;
         assert!(
             answer.cause.is_none() && answer.candidates.iter().all(|cause| !cause.matched),
@@ -257,30 +236,6 @@ fn the_standard_error_message_does_not_match_a_cause() {
             .candidates,
         []
     );
-}
-
-#[test]
-fn the_setting_in_the_line_identifies_the_exceeded_limit() {
-    let class = "org.apache.kafka.common.errors.RecordTooLargeException";
-    for limit in [
-        "the maximum request size you have configured with",
-        "1048576, which is the value of",
-    ] {
-        let line = format!(
-            "{class}: The message is 4794004 bytes when serialized which is larger than {limit} the max.request.size configuration."
-        );
-        assert!(
-            answer(&line)
-                .1
-                .cause
-                .is_some_and(|cause| cause.summary.contains("max.request.size")),
-            "{line}"
-        );
-    }
-    let broker_error = format!(
-        "{class}: The request included a message larger than the max message size the server will accept."
-    );
-    assert_eq!(answer(&broker_error).1.cause, None);
 }
 
 #[test]
@@ -332,11 +287,6 @@ fn a_platforms_causes_are_omitted_for_a_line_from_another_platform() {
             "Unix:",
             "EPERM: operation not permitted, chmod '/Users/a'",
             r"EPERM: operation not permitted, chmod 'C:\a'",
-        ),
-        (
-            "Docker:",
-            "curl: (6) Could not resolve host: db",
-            r"C:\> curl: (6) Could not resolve host: db",
         ),
         (
             "Docker:",

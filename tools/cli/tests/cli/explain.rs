@@ -592,7 +592,7 @@ fn the_reason_for_a_doubt_is_stated_and_a_fact_settles_it() {
 
 #[test]
 fn a_variant_does_not_inherit_causes_that_contradict_it() {
-    for (code, variant) in [("errno:28", 7), ("errno:98", 1), ("curl:28", 1)] {
+    for (code, variant) in [("errno:28", 7), ("errno:98", 1)] {
         assert_ne!(
             best(code)["causes"],
             best(&format!("{code}@{variant}"))["causes"],

@@ -82,19 +82,22 @@ fn a_cause_is_stated_only_if_a_line_proves_it() {
 
 /// Stack traces from two clients. Each spans many lines and contains several codes.
 const TRACES: &str = r#"2026-11-26 00:05:35,123 ERROR sink: not written
-org.apache.kafka.connect.errors.ConnectException: Unrecoverable exception from producer send callback
-	at org.apache.kafka.connect.runtime.WorkerSourceTask.maybeThrowProducerSendException(WorkerSourceTask.java:283)
-Caused by: org.apache.kafka.common.errors.TimeoutException: Expiring 3 record(s) for orders-0:30001 ms has passed
+java.io.IOException: Unrecoverable exception from the writer
+	at org.apache.fluss.flink.sink.writer.FlinkSinkWriter.checkAsyncException(FlinkSinkWriter.java:283)
+Caused by: org.apache.fluss.exception.TimeoutException: a
 	... 2 more
-Caused by: org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
+Caused by: org.apache.fluss.exception.TableNotExistException: orders
 2026-11-26 00:06:35,123 ERROR client: not asked
 Traceback (most recent call last):
   File "client.py", line 3, in ask
-grpc._channel._InactiveRpcError: <_InactiveRpcError of RPC that terminated with:
-	status = StatusCode.RESOURCE_EXHAUSTED
-	details = "Received message larger than max (6000000 vs. 4194304)"
-	debug_error_string = "UNKNOWN:Error received from peer {grpc_status:8, grpc_message:"Received message larger than max (6000000 vs. 4194304)"}"
->
+    raise self._exception
+kazoo.exceptions.ConnectionLoss
+
+During handling of the above exception, another exception occurred:
+
+Traceback (most recent call last):
+  File "client.py", line 5, in ask
+kazoo.exceptions.NoNodeError
 "#;
 
 #[test]
@@ -109,20 +112,20 @@ fn a_stack_trace_is_one_event_with_the_code_of_its_root_cause() {
     assert!(
         codes
             .iter()
-            .any(|(code, count)| code.starts_with("kafka:29 ") && **count == 1),
+            .any(|(code, count)| code.contains("TableNotExist") && **count == 1),
         "{codes:?}"
     );
     assert!(
         codes
             .iter()
-            .any(|(code, count)| code.starts_with("grpc:8@16 ") && **count == 1),
+            .any(|(code, count)| code.contains("ConnectionLoss") && **count == 1),
         "{codes:?}"
     );
-    let kafka = found
+    let java = found
         .iter()
-        .find(|one| one["domain"] == "kafka")
-        .expect("a Kafka code");
-    assert_eq!(kafka["examples"][0]["line"], 6);
+        .find(|one| one["domain"] == "fluss_java")
+        .expect("a Fluss class");
+    assert_eq!(java["examples"][0]["line"], 6);
 }
 
 #[test]

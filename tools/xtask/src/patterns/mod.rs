@@ -22,7 +22,7 @@ pub(crate) fn generate(
 ) -> Vec<(String, String)> {
     let mut shared = Names::default();
     let (mut items, mut groups, mut notices) = (String::new(), Vec::new(), String::new());
-    let (mut translations, mut sentences) = (String::new(), String::new());
+    let mut translations = String::new();
     match Source::read(root, "systems/patterns.toml", problems) {
         Some(source) => {
             let mut scope = Scope {
@@ -42,12 +42,7 @@ pub(crate) fn generate(
     }
     for system in systems(root) {
         let mut names = shared.clone();
-        for file in [
-            "patterns.toml",
-            "notices.toml",
-            "translations.tsv",
-            "sentences.tsv",
-        ] {
+        for file in ["patterns.toml", "notices.toml", "translations.tsv"] {
             let Some(source) = Source::read(root, &format!("systems/{system}/{file}"), problems)
             else {
                 continue;
@@ -62,19 +57,17 @@ pub(crate) fn generate(
             match file {
                 "patterns.toml" => scope.patterns_file(&system, &mut items, &mut groups),
                 "notices.toml" => notices += &scope.notices_file(),
-                "translations.tsv" => translations += &scope.texts_file(),
-                _ => sentences += &scope.texts_file(),
+                _ => translations += &scope.texts_file(),
             }
         }
     }
     // The order matters: if several code forms start with the same words, the first match is used.
     groups.sort();
     let groups: String = groups.into_iter().map(|(_, group)| group).collect();
-    let texts = |name: &str, rows: &str| {
-        format!(
-            "use derrno::{{Status, Domain}};\n\npub(crate) static {name}: &[(Status, &[&str])] = &[\n{rows}];\n"
-        )
-    };
+    let translations = format!(
+        "use derrno::{{Status, Domain}};\n\n\
+         pub(crate) static TRANSLATIONS: &[(Status, &[&str])] = &[\n{translations}];\n"
+    );
     let patterns = format!(
         "use derrno::{{Status, Domain}};\nuse derrno_codes::Client;\n\n\
          use crate::finding::{{Evidence, Layer}};\nuse crate::form::{{Condition::*, *}};\n\
@@ -82,16 +75,12 @@ pub(crate) fn generate(
          {items}\npub(crate) static GROUPS: &[Group] = &[\n{groups}];\n\n\
          pub(crate) static NOTICES: &[NoticeForm] = &[\n{notices}];\n"
     );
-    [
-        ("patterns", patterns),
-        ("sentences", texts("SENTENCES", &sentences)),
-        ("translations", texts("TRANSLATIONS", &translations)),
-    ]
-    .map(|(name, text)| {
-        (
-            format!("tools/text/src/generated/{name}.rs"),
-            format!("{HEADER}{text}"),
-        )
-    })
-    .into()
+    [("patterns", patterns), ("translations", translations)]
+        .map(|(name, text)| {
+            (
+                format!("tools/text/src/generated/{name}.rs"),
+                format!("{HEADER}{text}"),
+            )
+        })
+        .into()
 }
