@@ -91,6 +91,7 @@ pub(super) fn read(
         }
         check_entry(entry.get_ref())
             .into_iter()
+            .chain(check_conclusive(entry.get_ref(), domains))
             .for_each(|message| report(entry.span().start, message));
     }
     let mut seen = HashSet::new();
@@ -219,6 +220,25 @@ fn check_entry(entry: &Entry) -> Vec<String> {
             .map(|words| format!("the fix advises `{words}`; add a warning about the risk")),
     );
     errors
+}
+
+/// Reports a conclusive cause with an example that no program printed. Any one pattern would state
+/// the cause as fact, so each needs a real line. No check can prove that a line is real, but a
+/// constructed one repeats its pattern, alone or after the name of a code.
+fn check_conclusive(entry: &Entry, domains: &[Definition]) -> Option<String> {
+    let is_constructed = |Pattern {
+                              pattern, example, ..
+                          }: &&Pattern| {
+        let label = example.split_once(": ").map(|(label, _)| label);
+        let mut rows = domains.iter().flat_map(|domain| &domain.rows);
+        example.eq_ignore_ascii_case(pattern) || rows.any(|row| Some(row.name) == label)
+    };
+    let mut patterns = entry.patterns.iter().map(Spanned::get_ref);
+    let found = patterns.find(is_constructed).filter(|_| entry.conclusive)?;
+    Some(format!(
+        "`{}` is not a real log line; replace it, or remove `conclusive`",
+        found.example
+    ))
 }
 
 fn check_text(key: &str, text: &str, limit: usize) -> Option<String> {
