@@ -287,7 +287,7 @@ struct derrno_decoded {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the verdict for a status in constant time. An unknown number or domain gets a conservative
+// Returns the verdict for a status in constant time. An unknown number or domain gets a cautious
 // verdict for which derrno_is_unlisted() is true. A context that does not apply to the number is
 // ignored.
 derrno_verdict derrno_classify(struct derrno_status status);

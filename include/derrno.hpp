@@ -124,7 +124,7 @@ inline const char *name(severity v) { return ::derrno_severity_name(static_cast<
 inline const char *name(origin v) { return ::derrno_origin_name(static_cast<std::uint8_t>(v)); }
 inline const char *name(lost v) { return ::derrno_lost_name(static_cast<std::uint8_t>(v)); }
 
-// The classification of a status. Each member function wraps the derrno.h function of the same name.
+// The classification of a status. Each method wraps the derrno.h function of the same name.
 class verdict {
 public:
     constexpr explicit verdict(::derrno_verdict bits) noexcept : bits_(bits) {}
@@ -206,7 +206,7 @@ public:
         }
     }
 
-    // Converts a category and a value to a status. A category from another library maps to domain 0.
+    // Converts a category and a value to a status. Another library's category maps to domain 0.
     static ::derrno_status find(const Category &category, int value) noexcept {
         for (const domain_category *it = head().load(); it != nullptr; it = it->next_) {
             if (it == &category) return it->code(value);
@@ -280,7 +280,7 @@ inline std::error_condition make_error_condition(kind value) noexcept {
     return {static_cast<int>(value), detail::kind_category<std::error_category>::get()};
 }
 
-// An exception that carries a status. what() contains the output of derrno_format(), the message, and
+// An exception that carries a status. what() has the output of derrno_format(), the message, and
 // the reasons for doubt if they are known.
 class error : public std::system_error {
 public:

@@ -86,9 +86,9 @@ enum Command {
     /// Count the errors in logs and explain them, highest log level first
     ///
     /// An event is a log line or a stack trace. Each event is counted once, under the best match
-    /// that `derrno explain` finds for it; guesses are ignored. Within a log level, codes are
-    /// sorted by severity, then by whether a write is in doubt, then by count. The exit status is 0
-    /// if all input was read, and 2 if an input could not be read.
+    /// that `derrno explain` finds for it; guesses are ignored. Its effect is the worst effect
+    /// of any code in it. Within a log level, fatal codes come first, and the rest are sorted by
+    /// count. The exit status is 0 if all input was read, and 2 if an input could not be read.
     Scan(scan::Scan),
     /// Validate a table of custom codes
     ///

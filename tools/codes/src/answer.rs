@@ -28,7 +28,8 @@ pub struct Answer {
     /// the cause of another failure.
     pub summary: String,
     /// The effect on a write, with the reasons for any doubt. It is never empty if a write may have
-    /// been applied. It is empty if nothing failed, or if `what` says that nothing was written.
+    /// been applied. It is empty if nothing failed, if no request returns the error, or if `what`
+    /// says that nothing was written.
     pub write: String,
     /// What to do, or `""`.
     pub then: String,
@@ -48,6 +49,8 @@ pub struct Answer {
     mentions: Mentions,
     /// Whether the effect is inferred and has not been verified.
     is_inferred: bool,
+    /// See [`Details::outside_requests`].
+    is_outside_requests: bool,
 }
 
 /// A cause as presented in an [`Answer`]: either an entry in `causes.toml`, or another error in the
@@ -118,6 +121,7 @@ impl Answer {
         // The effects in a custom table are trusted.
         answer.is_inferred = details.evidence == Evidence::Inferred
             && code.table_domain() < derrno::Domain::FIRST_CUSTOM;
+        answer.is_outside_requests = details.outside_requests;
         answer.apply_facts(code);
         answer.write = answer.describe_write();
         if answer.is_inferred && answer.has_reasons() && answer.caveat.is_empty() {
@@ -192,6 +196,7 @@ impl Answer {
             verdict,
             mentions,
             is_inferred: false,
+            is_outside_requests: false,
         };
         answer.write = answer.describe_write();
         answer
@@ -233,6 +238,25 @@ impl Answer {
         }
     }
 
+    /// Accounts for `other`, an error in the same event that worsens the effect to that of
+    /// `verdict`. An answer without a sentence about the write gains one only as a warning.
+    #[must_use]
+    pub fn beside(mut self, other: impl fmt::Display, verdict: Verdict) -> Answer {
+        let is_warning = verdict.effect() == Effect::APPLIED || verdict.doubt() == Doubt::UNKNOWN;
+        if !is_warning && (self.verdict.effect() == Effect::NONE || self.is_outside_requests) {
+            return self;
+        }
+        // The message and the caveat may claim that nothing was written.
+        self.what = format!("{}.", self.summary);
+        self.caveat.clear();
+        if self.mentions == Mentions::Effect {
+            self.mentions = Mentions::Nothing;
+        }
+        self.verdict = verdict;
+        self.write = format!("The event also contains {other}. {}", self.describe_write());
+        self
+    }
+
     /// Returns the non-empty sentences in display order, without the causes.
     pub fn sentences(&self) -> impl Iterator<Item = &str> {
         [
@@ -261,6 +285,7 @@ impl Answer {
             return format!("{}{warning}", verdict.doubt());
         }
         let sentence = match (verdict.effect(), self.mentions) {
+            (Effect::NOT_APPLIED, _) if self.is_outside_requests => "",
             (Effect::NOT_APPLIED, _) if self.is_inferred => INFERRED,
             (Effect::MAYBE_APPLIED, _) if verdict.advice() == Advice::CONTINUE => {
                 "If this was a write and you stop now, it may have been applied."
@@ -391,7 +416,8 @@ mod tests {
     #[test]
     fn only_a_reviewed_row_says_that_nothing_was_written() {
         for row in rows(Effect::NOT_APPLIED) {
-            let is_inferred = details(&row).evidence == Evidence::Inferred;
+            let is_inferred =
+                details(&row).evidence == Evidence::Inferred && !details(&row).outside_requests;
             for answer in [
                 Answer::for_code(row.status()),
                 with_cause(Answer::for_code(row.status())),
@@ -403,6 +429,28 @@ mod tests {
                     row.status()
                 );
             }
+        }
+    }
+
+    #[test]
+    fn an_error_that_no_request_returns_says_nothing_about_a_write() {
+        let rows: Vec<_> = rows(Effect::NOT_APPLIED)
+            .filter(|row| details(row).outside_requests)
+            .collect();
+        for name in [
+            "RAFT_CORRUPT",
+            "MBEDTLS_ERR_X509_CERT_VERIFY_FAILED",
+            "X509_V_ERR_CERT_HAS_EXPIRED",
+        ] {
+            assert!(rows.iter().any(|row| row.name() == name), "{name}");
+        }
+        for row in rows {
+            let answer = Answer::for_code(row.status());
+            assert_eq!(
+                with_cause(answer.clone()).write + &answer.write,
+                "",
+                "{row:?}"
+            );
         }
     }
 

@@ -251,6 +251,9 @@ pub struct Details {
     pub note: &'static str,
     /// What the row's message already says about the write.
     pub mentions: Mentions,
+    /// Whether the error comes from startup, a handshake or traffic between servers, so that no
+    /// request returns it.
+    pub outside_requests: bool,
     /// What happened, without the message's claim about the write, or `""` if the message makes
     /// none. It is shown when this code is the cause of another error.
     pub summary: &'static str,
@@ -274,6 +277,7 @@ impl Details {
         matches: "",
         note: "",
         mentions: Mentions::Nothing,
+        outside_requests: false,
         summary: "",
         addendum: "",
         evidence: Evidence::Inferred,

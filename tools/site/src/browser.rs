@@ -1,5 +1,6 @@
 //! Explains lines and scans logs for the start page's worker, `page/worker.js`.
 
+use derrno::Verdict;
 use derrno_codes::{Answer, words};
 use derrno_text::{Meaning, recognize};
 use maud::{Markup, html};
@@ -12,7 +13,12 @@ use crate::frame::link;
 #[must_use]
 pub fn explain(text: &str) -> String {
     if let Ok(code) = text.parse() {
-        return full(Meaning::Status(code), &Answer::for_code(code)).into_string();
+        return full(
+            Meaning::Status(code),
+            code.verdict(),
+            &Answer::for_code(code),
+        )
+        .into_string();
     }
     let found = recognize(text.as_bytes());
     let Some((best, others)) = found.split_first() else {
@@ -25,7 +31,7 @@ pub fn explain(text: &str) -> String {
         ("Less likely meanings", instead.collect()),
     ];
     html! {
-        (full(best.meaning, &best.answer(others, text)))
+        (full(best.meaning, best.verdict(), &best.answer(others, text)))
         @for (heading, others) in groups.iter().filter(|group| !group.1.is_empty()) {
             h2 { (heading) }
             ul.codes { @for one in others { li { div { (title(one.meaning)) } span.what { (one.meaning.answer().summary) } } } }
@@ -48,16 +54,16 @@ fn title(meaning: Meaning) -> Markup {
     }
 }
 
-fn full(meaning: Meaning, answer: &Answer) -> Markup {
+fn full(meaning: Meaning, verdict: Verdict, answer: &Answer) -> Markup {
     let code = match meaning {
         Meaning::Status(code) => Some(code),
         Meaning::Notice(_) => None,
     };
     html! {
-        article.code data-effect=[(!answer.write.is_empty()).then(|| meaning.verdict().effect())] {
+        article.code data-effect=[(!answer.write.is_empty()).then(|| verdict.effect())] {
             h2 { (title(meaning)) }
             (sentences(answer))
-            @if let Some(code) = code.filter(|_| !answer.write.is_empty()) { (steps(code.verdict())) }
+            @if code.is_some() && !answer.write.is_empty() { (steps(verdict)) }
             @if let Some(row) = code.and_then(|code| code.row()) { (causes(&row, answer)) }
         }
     }

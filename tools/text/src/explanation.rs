@@ -1,9 +1,10 @@
 //! Explains a log event. The explanation includes only statements and causes for which the event
 //! contains evidence.
 
-use derrno::{Advice, Domain, Kind, Status};
+use derrno::{Advice, Domain, Effect, Kind, Status};
 use derrno_codes::{Answer, Cause, Diagnosis, Platform, Unescaped};
 
+use crate::effect::Worst;
 use crate::finding::{Confidence, Evidence, Finding, Meaning};
 use crate::platform::{platform, platform_advice};
 
@@ -25,7 +26,8 @@ impl Meaning {
 
 impl Finding {
     /// Explains the finding in the context of its log event. `others` contains the remaining
-    /// findings in that event. The event selects the causes, but never changes the verdict.
+    /// findings in that event. The event selects the causes. The sentence about the write is
+    /// true of the whole event; see [`Finding::verdict`].
     ///
     /// ```
     /// let line = "INSERT INTO jobs failed: leadership lost (10506)";
@@ -35,9 +37,30 @@ impl Finding {
     /// ```
     #[must_use]
     pub fn answer<'a>(&self, others: impl IntoIterator<Item = &'a Finding>, event: &str) -> Answer {
-        let Some(code) = self.code() else {
-            return self.meaning.answer();
+        let answer = match self.code() {
+            Some(code) => self.explain(code, others, event),
+            None => self.meaning.answer(),
         };
+        // A notice without an effect is not about a request, and neither is the system call that
+        // failed below it.
+        let is_about_requests = |worst: &Worst| {
+            let is_errno = matches!(worst.meaning, Meaning::Status(code) if code.table_domain() == Domain::ERRNO);
+            !is_errno || self.meaning.verdict().effect() != Effect::NONE
+        };
+        match self.worst.filter(is_about_requests) {
+            Some(worst) if self.verdict() != self.meaning.verdict() => {
+                answer.beside(worst.meaning, self.verdict())
+            }
+            _ => answer,
+        }
+    }
+
+    fn explain<'a>(
+        &self,
+        code: Status,
+        others: impl IntoIterator<Item = &'a Finding>,
+        event: &str,
+    ) -> Answer {
         let platform = platform(&Unescaped::new(event.as_bytes()).bytes);
         let mut answer = Answer::on_platform(code, platform);
         if self.confidence == Confidence::Possible {
@@ -59,7 +82,21 @@ impl Finding {
             .into_iter()
             .filter(|other| other.confidence < Confidence::Possible)
             .collect();
+        if self.is_from_handshake(code, event) && others.iter().all(|other| !other.is_beside(self))
+        {
+            answer.write.clear();
+        }
         self.diagnose(answer, code, &others, event)
+    }
+
+    /// Returns `true` if the line shows that the handshake call returned an mbedTLS code. The row
+    /// may be in doubt, because a renegotiation during a write can return the same code.
+    fn is_from_handshake(&self, code: Status, event: &str) -> bool {
+        let line = event
+            .get(..self.span.end)
+            .and_then(|text| text.lines().last());
+        code.table_domain() == Domain::MBEDTLS
+            && line.is_some_and(|line| line.contains("mbedtls_ssl_handshake"))
     }
 
     /// Adds a cause to the answer. The candidates are, in order of preference:

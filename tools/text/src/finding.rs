@@ -1,10 +1,12 @@
 //! Findings: the codes detected in a line, each with its position, evidence and rank.
 
+use std::fmt;
 use std::ops::Range;
 
 use derrno::{Status, Verdict};
 
 use crate::codes::Client;
+use crate::effect::{Worst, worsen};
 use crate::notice::Notice;
 
 /// The kind of evidence that identifies a code, ordered from most to least specific.
@@ -95,6 +97,16 @@ impl Meaning {
     }
 }
 
+/// Formats a code as usual, and a notice as its quoted pattern.
+impl fmt::Display for Meaning {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Meaning::Status(code) => code.fmt(f),
+            Meaning::Notice(notice) => notice.fmt(f),
+        }
+    }
+}
+
 /// The position of a system in an error chain. For example,
 /// `rpc error: ... connect: connection refused` contains a gRPC error that wraps an errno error.
 /// The layer closest to the application ranks first.
@@ -127,6 +139,8 @@ pub struct Finding {
     pub client: Option<Client>,
     pub(crate) tie: TieBreak,
     pub(crate) origin: Origin,
+    /// The effect of the event, if the event has other findings.
+    pub(crate) worst: Option<Worst>,
 }
 
 /// The entry in `systems/` that produced a finding.
@@ -184,6 +198,21 @@ impl Finding {
         }
     }
 
+    /// Returns the verdict of the code or notice, with the worst effect of any error in its event.
+    /// A less likely reading of the first finding's words keeps its own effect.
+    ///
+    /// ```
+    /// let line = b"#1: nats: timeout #2: nats: no responders available for request";
+    /// let best = &derrno_text::recognize(line)[0];
+    /// assert_eq!(best.meaning.verdict().effect(), derrno::Effect::NOT_APPLIED);
+    /// assert_eq!(best.verdict().effect(), derrno::Effect::MAYBE_APPLIED);
+    /// ```
+    #[must_use]
+    pub fn verdict(&self) -> Verdict {
+        let own = self.meaning.verdict();
+        self.worst.map_or(own, |worst| worsen(own, worst.verdict))
+    }
+
     /// Returns `true` if the spans of the two findings do not overlap.
     #[must_use]
     pub fn is_beside(&self, other: &Finding) -> bool {
@@ -235,11 +264,11 @@ impl Finding {
         Rank { confidence, tier }
     }
 
-    /// Returns a key that sorts by rank and then by the tie-breakers. Smaller keys rank first.
-    pub(crate) fn sort_key(&self) -> impl Ord + use<> {
-        let code = self.code().map(Status::without_facts);
-        let is_class = code.is_some_and(|code| code.table_domain().has_symbolic_codes());
-        let is_variant = code.is_some_and(|code| code.context_number() != 0);
+    /// Returns a key that compares how well the line supports two findings. Smaller is better.
+    pub(crate) fn strength(&self) -> impl Ord + use<> {
+        let is_class = self
+            .code()
+            .is_some_and(|code| code.table_domain().has_symbolic_codes());
         (
             self.rank(),
             self.evidence,
@@ -248,8 +277,18 @@ impl Finding {
             usize::MAX - self.tie.weight,
             !self.tie.contains_name_word,
             is_class,
+        )
+    }
+
+    /// Returns a key that sorts by strength, and then puts the more general of two rows first.
+    pub(crate) fn sort_key(&self) -> impl Ord + use<> {
+        let code = self.code().map(Status::without_facts);
+        let is_variant = code.is_some_and(|code| code.context_number() != 0);
+        (
+            self.strength(),
             is_variant,
-            code,
+            // An extended code has a larger number than its primary code.
+            code.map(|code| (code.table_domain(), code.native(), code)),
         )
     }
 }

@@ -1,47 +1,70 @@
 //! Collects and ranks the findings in a line.
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::ops::Range;
 
 use derrno::{Domain, Facts, Status};
 
+use crate::effect::spread_worst;
+use crate::event::sort_root_cause_first;
 use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
 
-/// The best finding so far for each code and notice. The codes are keyed without their facts.
-#[derive(Default)]
-pub(crate) struct Findings {
-    codes: BTreeMap<Status, Finding>,
-    notices: Vec<Finding>,
+/// Returns the best finding for each code and notice among `all` the matches in `text`, ranked.
+pub(crate) fn rank(text: &[u8], all: Vec<Finding>) -> Vec<Finding> {
+    if all.len() < 2 {
+        return all;
+    }
+    let (mut codes, mut notices) = (BTreeMap::new(), Vec::<Finding>::new());
+    for finding in all.iter().cloned() {
+        match finding.code() {
+            Some(code) => match codes.entry(code.without_facts()) {
+                Entry::Occupied(old) => merge(old.into_mut(), finding),
+                Entry::Vacant(entry) => _ = entry.insert(finding),
+            },
+            None if notices.iter().any(|old| old.meaning == finding.meaning) => {}
+            None => notices.push(finding),
+        }
+    }
+    let mut found: Vec<Finding> = codes.into_values().chain(notices).collect();
+    found.sort_by_key(Finding::sort_key);
+    prefer_variants(&mut found);
+    drop_redundant(&mut found);
+    drop_sqlite_siblings(&mut found);
+    sort_root_cause_first(text, &mut found);
+    spread_worst(text, &mut found, &all);
+    doubt_shared_texts(&mut found);
+    found
 }
 
-impl Findings {
-    pub(crate) fn add(&mut self, finding: Finding) {
-        match finding.code() {
-            Some(code) => match self.codes.get_mut(&code.without_facts()) {
-                Some(old) => merge(old, finding),
-                None => {
-                    self.codes.insert(code.without_facts(), finding);
-                }
-            },
-            None if self
-                .notices
+/// Lowers the confidence in a message that several rows of a system share, because it cannot tell
+/// them apart.
+fn doubt_shared_texts(found: &mut [Finding]) {
+    let text = |finding: &Finding| {
+        let code = finding
+            .code()
+            .filter(|_| finding.evidence == Evidence::Text)?;
+        Some((finding.span.clone(), code.table_domain().system()))
+    };
+    for at in 0..found.len() {
+        if let Some(own) = text(&found[at]).filter(|_| found[at].confidence == Confidence::Sure)
+            && found
                 .iter()
-                .any(|old| old.meaning == finding.meaning) => {}
-            None => self.notices.push(finding),
+                .filter_map(text)
+                .filter(|other| *other == own)
+                .count()
+                > 1
+        {
+            found[at].confidence = Confidence::Likely;
         }
     }
+}
 
-    pub(crate) fn ranked(self) -> Vec<Finding> {
-        if self.codes.is_empty() && self.notices.len() < 2 {
-            return self.notices;
-        }
-        let mut found: Vec<Finding> = self.codes.into_values().chain(self.notices).collect();
-        found.sort_by_key(Finding::sort_key);
-        prefer_variants(&mut found);
-        drop_redundant(&mut found);
-        drop_sqlite_siblings(&mut found);
-        found
-    }
+/// Returns the primary result code, if `code` is in SQLite's numbering.
+pub(crate) fn sqlite_primary(code: Status) -> Option<i32> {
+    [Domain::SQLITE, Domain::DQLITE]
+        .contains(&code.table_domain())
+        .then_some(code.native() & 0xff)
 }
 
 /// Keeps the better of two findings for one code, with the facts of both. Two statuses that a
@@ -56,9 +79,9 @@ fn merge(best: &mut Finding, mut other: Finding) {
     }
 }
 
-/// Replaces a base code with its more specific variant if both were found. A variant is identified
-/// by a function name, or by the message next to a status: `code = ResourceExhausted desc = ...
-/// message larger than max`.
+/// Replaces a base code with its more specific variant if both were found, as in
+/// `err_code=10077 description=maximum bytes exceeded`. If the event has the same kind of evidence
+/// twice, it describes two errors, and the variant only ranks first.
 fn prefer_variants(found: &mut Vec<Finding>) {
     let codes = found.iter().filter_map(Finding::code);
     let variants: Vec<Status> = codes.filter(|code| code.context_number() != 0).collect();
@@ -67,14 +90,17 @@ fn prefer_variants(found: &mut Vec<Finding>) {
             finding.code().map(Status::without_facts)
                 == Some(Status::new(variant.table_domain(), variant.native()))
         };
-        if let Some(base) = found.iter().position(is_base) {
-            let duplicate = found
-                .iter()
-                .position(|finding| finding.code() == Some(variant));
-            let facts = found[base].code().map_or(Facts::NONE, Status::facts);
-            found[base].meaning = Meaning::Status(variant.with_facts(facts));
-            found.remove(duplicate.map_or(base, |duplicate| duplicate.max(base)));
+        let own = found.iter().position(|one| one.code() == Some(variant));
+        let Some((base, own)) = found.iter().position(is_base).zip(own) else {
+            continue;
+        };
+        if found[base].evidence == found[own].evidence && found[base].is_beside(&found[own]) {
+            found.swap(base.min(own), own);
+            continue;
         }
+        let facts = found[base].code().map_or(Facts::NONE, Status::facts);
+        found[base].meaning = Meaning::Status(variant.with_facts(facts));
+        found.remove(own.max(base));
     }
 }
 

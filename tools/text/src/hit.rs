@@ -91,6 +91,11 @@ impl<'a> Hit<'a> {
             false => *self.rule(phrase.rules)?,
         };
         let confidence = confidence?;
+        if phrase.requires_number
+            && !(self.holds(Condition::Numbered) && self.holds(Condition::Named))
+        {
+            return None;
+        }
         let uses_number = conditions
             .iter()
             .any(|condition| matches!(condition, Condition::Numbered));
@@ -140,6 +145,7 @@ impl<'a> Hit<'a> {
             client: phrase.client,
             tie,
             origin: phrase.origin,
+            worst: None,
         })
     }
 
@@ -153,10 +159,21 @@ impl<'a> Hit<'a> {
             let row = code.with_context_number(context).row();
             row.is_some_and(|row| row.context_number() == context)
         };
+        // Another line of the event may describe another attempt.
+        let holds_here = |condition: &Condition| match *condition {
+            Condition::Mentions(words) => {
+                self.line.mentions(words)
+                    && has_any(
+                        &self.line.with_frames(self.span.start).to_ascii_lowercase(),
+                        words,
+                    )
+            }
+            other => self.holds(other),
+        };
         let variants = groups::for_domain(code.table_domain()).variants.iter();
         let by_condition = variants
             .filter(|variant| variant.domain == code.table_domain() && has_row(variant.context))
-            .filter(|variant| variant.conditions.iter().any(|one| self.holds(*one)))
+            .filter(|variant| variant.conditions.iter().any(holds_here))
             .map(|variant| variant.context);
         let by_pattern = derrno_codes::ALL
             .iter()

@@ -28,6 +28,7 @@ mod codes;
 mod derived;
 mod dictionary;
 mod domains;
+mod effect;
 mod event;
 #[cfg(test)]
 mod examples;

@@ -185,6 +185,7 @@ fn add_texts(row: &Row, system: &'static Group, filter: &Filter, phrases: &mut V
                 client: Some(client),
                 origin: Origin::Text(index),
                 number: form.number,
+                requires_number: text == row.text() && phrase.fits_any_sentence(),
                 ..phrase
             }));
         }
@@ -285,6 +286,8 @@ pub(crate) struct Phrase {
     pub(crate) is_name: bool,
     pub(crate) stats: TextStats,
     pub(crate) number: NumberMatcher,
+    /// Whether the phrase matches only next to its code's number, in a line that names the system.
+    pub(crate) requires_number: bool,
     pub(crate) has_status: bool,
     pub(crate) rules: Rules,
     pub(crate) origin: Origin,
@@ -306,6 +309,13 @@ impl Phrase {
     /// Returns the literal part that is added to the search index.
     pub(crate) fn anchor(&self) -> &[u8] {
         &self.parts[self.anchor]
+    }
+
+    /// Returns `true` if the pattern has only generic words, and a placeholder before or between
+    /// them. A table's `no such {thing}: {name}` classifies a response that has the code's number,
+    /// but in free text it would also match `no such host: db`.
+    fn fits_any_sentence(&self) -> bool {
+        (self.variable_ends.0 || self.parts.len() > 1) && !self.stats.is_distinctive()
     }
 
     /// Returns the number of literal bytes.
@@ -355,6 +365,7 @@ impl Phrase {
             is_name: false,
             stats: TextStats::default(),
             number: same,
+            requires_number: false,
             has_status: false,
             rules,
             origin: Origin::BuiltIn,

@@ -8,8 +8,8 @@
 //! 3. The first rule for ZooKeeper messages requires the row's number next to the message
 //!    (`Numbered`) and a mention of the system (`Named`). Both conditions hold, so the confidence
 //!    is `Sure`.
-//! 4. [`Findings`] keeps the best finding for each code, and drops findings that a more specific
-//!    finding makes redundant.
+//! 4. [`findings::rank`] keeps the best finding for each code, and drops findings that a more
+//!    specific finding makes redundant.
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -21,10 +21,9 @@ use derrno_codes::Unescaped;
 use crate::codes::Client;
 use crate::dictionary::{Dictionary, Pattern};
 use crate::domains::Domains;
-use crate::event::sort_root_cause_first;
 use crate::filter::Filter;
 use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning, Origin, TieBreak};
-use crate::findings::Findings;
+use crate::findings;
 use crate::form::is_self_identifying;
 use crate::groups;
 use crate::hit::{Hit, Matched, NamedSystems};
@@ -117,19 +116,18 @@ impl Recognizer {
         let mut untrusted = Untrusted::new(line);
         let text = Unescaped::new(line);
         let line = &*text.bytes;
-        let mut found = Findings::default();
+        let mut found = Vec::new();
         let mut start = 0;
         loop {
             let end = (start + WINDOW).min(line.len());
             for mut finding in self.recognize_window(line.get(start..end).unwrap_or(&[])) {
                 finding.span = finding.span.start + start..finding.span.end + start;
                 if !untrusted.taints(&text.place(finding.span.clone())) {
-                    found.add(finding);
+                    found.push(finding);
                 }
             }
             if end == line.len() {
-                let mut found = found.ranked();
-                sort_root_cause_first(line, &mut found);
+                let mut found = findings::rank(line, found);
                 for finding in &mut found {
                     finding.span = text.place(finding.span.clone());
                     if finding.is_implied() {
@@ -374,6 +372,7 @@ fn code_finding(
         client: None,
         tie,
         origin: Origin::BuiltIn,
+        worst: None,
     }
 }
 

@@ -277,6 +277,7 @@ fn host_details(domains: &[Definition]) -> String {
             matches,
             note,
             mentions,
+            outside_requests,
             summary,
             addendum,
             evidence,
@@ -300,8 +301,13 @@ fn host_details(domains: &[Definition]) -> String {
             texts.iter().filter(|(_, text)| !text.is_empty()),
             |(key, text)| format!("{key}: {text:?}, "),
         );
+        let outside = if outside_requests {
+            "outside_requests: true, "
+        } else {
+            ""
+        };
         format!(
-            "    ({place}, D {{ mentions: {mentions:?}, evidence: {evidence:?}, prints: &[{prints}], {texts}..D::NONE }}),\n"
+            "    ({place}, D {{ mentions: {mentions:?}, evidence: {evidence:?}, prints: &[{prints}], {texts}{outside}..D::NONE }}),\n"
         )
     };
     let domain = |domain: &Definition| {

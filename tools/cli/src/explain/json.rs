@@ -26,6 +26,8 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
             .collect();
     }
     if let Some(finding) = &candidate.finding {
+        object["effect"] = finding.verdict().effect().name().into();
+        object["doubt"] = export::doubt(finding.verdict());
         object["confidence"] = finding.confidence.name().into();
         object["evidence"] = finding.evidence.name().into();
         object["span"] = json!([finding.span.start, finding.span.end]);

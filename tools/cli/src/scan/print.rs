@@ -68,7 +68,7 @@ impl<W: Write> Text<W> {
     }
 
     fn row(&mut self, Row { title, tally, seen }: &Row<'_>, examples: usize) -> io::Result<()> {
-        let severity = seen.map(|seen| seen.meaning.verdict().severity());
+        let severity = seen.map(|seen| seen.verdict.severity());
         let style = severity.map(severity_style).unwrap_or_default().bold();
         let rating = severity.map_or("not recognized", Severity::name);
         let room = self
@@ -175,7 +175,8 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
             None => json!({ "type": "unrecognized", "template": title }),
             Some(seen) => {
                 let details = json!({
-                    "type": "code", "message": seen.answer.to_string(), "sure": seen.sure,
+                    "type": "code", "effect": seen.verdict.effect().name(), "doubt": export::doubt(seen.verdict),
+                    "message": seen.answer.to_string(), "sure": seen.sure,
                     "or": seen.others.iter().map(ToString::to_string).collect::<Value>(),
                     "causes": diagnoses(&seen.causes),
                     "candidates": diagnoses(&seen.answer.candidates),

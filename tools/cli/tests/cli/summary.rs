@@ -269,3 +269,40 @@ fn facts_split_the_events_of_a_code_only_if_they_change_its_verdict() {
         .collect();
     assert_eq!(rows, json!([["maybe_applied", 2], ["not_applied", 1]]));
 }
+
+#[test]
+fn a_rare_event_outranks_frequent_errors_only_if_it_is_fatal() {
+    let log = [
+        ("k8s-dqlite: list failed: context canceled", 1),
+        ("exec: database is locked (code 5)", 30),
+        ("the pump is dry", 20),
+        ("sqlite3: SQLITE_CORRUPT", 2),
+    ]
+    .map(|(text, count)| line(0, &format!("ERROR {text}")).repeat(count));
+    let scan = Scan::new(&[], &[file("frequent", &log.concat())]);
+    let counts = scan.0.iter().filter_map(|row| row["count"].as_u64());
+    assert_eq!(counts.collect::<Vec<_>>(), [2, 30, 20, 1]);
+}
+
+#[test]
+fn an_event_with_an_attempt_in_doubt_has_its_own_row() {
+    const REJECTED: &str = "nats: no responders available for request";
+    let log = line(0, &format!("ERROR {REJECTED}")).repeat(2)
+        + &line(
+            1,
+            &format!("ERROR failed:\n#1: nats: timeout\n#2: {REJECTED}"),
+        );
+    let scan = Scan::new(&[], &[file("attempts", &log)]);
+    let rows = scan.all("code").into_iter();
+    let rows: Value = rows
+        .map(|row| json!([row["effect"], row["count"]]))
+        .collect();
+    assert_eq!(rows, json!([["not_applied", 2], ["maybe_applied", 1]]));
+}
+
+/// Errors without a level cannot be counted, so a share of the log's errors would be a guess.
+#[test]
+fn the_summary_states_no_percentage() {
+    let log = line(0, &format!("ERROR {LOSS}")) + &line(1, "the pump failed").repeat(99);
+    assert!(!output(&[], &[file("share", &log)]).contains('%'));
+}

@@ -309,6 +309,7 @@ impl<'a> Cells<'a> {
             closes: self.flag("closes"),
             retired: self.flag("retired"),
             details: Details {
+                outside_requests: false,
                 prints: &[],
                 matches: self.text("match"),
                 note: self.text("note"),

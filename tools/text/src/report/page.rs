@@ -161,7 +161,7 @@ impl Axis {
                 Meaning::Status(code) => code.row().as_ref().and_then(derrno_codes::words::page),
                 Meaning::Notice(_) => None,
             };
-            let verdict = seen.meaning.verdict();
+            let verdict = seen.verdict;
             json!({
                 "what": seen.answer.what, "text": seen.answer.to_string(), "page": page,
                 "harmless": verdict.severity() == Severity::INFO, "patterns": seen.patterns,

@@ -25,10 +25,10 @@ pub(crate) enum Key {
 }
 
 impl Key {
-    pub(crate) fn new(meaning: Meaning) -> Key {
-        match meaning {
-            Meaning::Status(code) => Key::Code(code.without_facts(), code.verdict()),
-            Meaning::Notice(notice) => Key::Notice(notice.message, notice.verdict),
+    pub(crate) fn new(best: &Finding) -> Key {
+        match best.meaning {
+            Meaning::Status(code) => Key::Code(code.without_facts(), best.verdict()),
+            Meaning::Notice(notice) => Key::Notice(notice.message, best.verdict()),
         }
     }
 }
@@ -38,6 +38,8 @@ impl Key {
 pub struct Seen {
     /// The meaning of the first event. A code keeps its facts only if they change the verdict.
     pub meaning: Meaning,
+    /// The verdict of every event; see [`Finding::verdict`].
+    pub verdict: Verdict,
     /// For a notice, the number of events that matched each of its patterns. Empty for a code.
     pub patterns: BTreeMap<&'static str, u64>,
     /// The number of events in which the code was identified with certainty.
@@ -62,13 +64,13 @@ impl Seen {
         let answer = best.answer(rest, &String::from_utf8_lossy(event));
         let tied = rest.iter().filter(|other| {
             (other.confidence, other.evidence) == (best.confidence, best.evidence)
-                && other.span.start < best.span.end
-                && best.span.start < other.span.end
+                && !other.is_beside(best)
         });
         let bare = best.meaning.without_facts();
         let facts_matter = bare.verdict() != best.meaning.verdict();
         Seen {
             meaning: if facts_matter { best.meaning } else { bare },
+            verdict: best.verdict(),
             patterns: BTreeMap::new(),
             sure: 0,
             others: tied.filter_map(Finding::code).collect(),

@@ -6,8 +6,8 @@ use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 use std::ops::Range;
 
-use crate::{Finding, Meaning, Scanner, Time, time};
-use derrno::{Effect, Severity};
+use crate::{Finding, Scanner, Time, time};
+use derrno::{Effect, Severity, Verdict};
 
 use crate::report::example::Location;
 use crate::report::level::{self, Header, Level};
@@ -142,9 +142,9 @@ impl Summary {
     /// Returns a row for each code and notice, for at most `max_templates` templates, and for the
     /// remaining unrecognized lines if there are any.
     ///
-    /// Rows are ranked by the highest level at which they were logged. Within a level, codes and
-    /// notices are ranked by severity, then by whether a write may have been applied, then by
-    /// count. Unrecognized lines follow them, and harmless messages come last.
+    /// Rows are ranked by the highest level at which they were logged. Within a level, fatal codes
+    /// come first and harmless messages last. The other rows are ranked by count, whether or not
+    /// they were recognized.
     #[must_use]
     pub fn rows(&self, max_templates: usize) -> Vec<Row<'_>> {
         let (templates, rest) = self.templates.top(max_templates);
@@ -160,16 +160,17 @@ impl Summary {
             add(OTHER_MESSAGES.to_owned(), Cow::Owned(rest), None);
         }
         rows.sort_by_cached_key(|Row { title, tally, seen }| {
-            let verdict = seen.map(|seen| seen.meaning.verdict());
+            let verdict = seen.map(|seen| seen.verdict);
+            let severity = verdict.map(|verdict| verdict.severity());
             let rank = (
                 tally.level(),
-                verdict.is_none_or(|verdict| verdict.severity() != Severity::INFO),
-                verdict.map(|verdict| verdict.severity().number()),
-                verdict.map(|verdict| verdict.effect() == Effect::MAYBE_APPLIED),
+                severity == Some(Severity::FATAL),
+                severity != Some(Severity::INFO),
                 title != OTHER_MESSAGES,
                 tally.levels().next(),
+                verdict.map(|verdict| verdict.effect() == Effect::MAYBE_APPLIED),
             );
-            (Reverse(rank), title.clone())
+            (Reverse(rank), title.clone(), verdict.map(Verdict::bits))
         });
         rows
     }
@@ -232,12 +233,12 @@ impl<'a> Counter<'a> {
         let event = &self.block.buffer[self.block.range.start..][event];
         self.summary.recognized += u64::from(level >= Level::Warning);
         let only = options.only.as_deref();
-        if only.is_some_and(|word| !is_selected(word, best.meaning)) {
+        if only.is_some_and(|word| !is_selected(word, best)) {
             return;
         }
         self.found += 1;
         let location = self.locate(start, start + best.span.start..start + best.span.end);
-        let entry = self.summary.seen.entry(Key::new(best.meaning));
+        let entry = self.summary.seen.entry(Key::new(best));
         let seen = entry.or_insert_with(|| Seen::new(best, rest, event));
         seen.tally.add(level, &location, options);
         seen.record(best, rest, event);
@@ -297,10 +298,9 @@ fn lines_upwards(buffer: &[u8], at: usize) -> impl Iterator<Item = &[u8]> {
 }
 
 /// Whether an event has the given effect, advice, severity or kind.
-fn is_selected(word: &str, meaning: Meaning) -> bool {
-    let verdict = meaning.verdict();
+fn is_selected(word: &str, best: &Finding) -> bool {
+    let verdict = best.verdict();
     // A notice has no advice or kind of its own.
     [verdict.severity().name(), verdict.effect().name()].contains(&word)
-        || matches!(meaning, Meaning::Status(_))
-            && [verdict.advice().name(), verdict.kind().name()].contains(&word)
+        || best.code().is_some() && [verdict.advice().name(), verdict.kind().name()].contains(&word)
 }

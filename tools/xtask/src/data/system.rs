@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use derrno::internal::{context_byte, http_fallback};
-use derrno::{Kind, Origin, Verdict};
-use derrno_codes::{Context, Definition, Domain, Mentions, Range, Space, Unlisted, csv};
+use derrno::{Effect, Kind, Origin, Verdict};
+use derrno_codes::{Context, Definition, Domain, Mentions, Range, RowDecl, Space, Unlisted, csv};
 use serde::Deserialize;
 use toml::Spanned;
 
@@ -34,6 +34,8 @@ struct Settings {
     status_is_context: bool,
     #[serde(default)]
     text_identifies_code: bool,
+    #[serde(default)]
+    outside_requests: Vec<String>,
     primary_mask: Option<i32>,
     span: Option<[i32; 2]>,
     #[serde(default)]
@@ -137,6 +139,29 @@ pub(super) fn apply(
     }
 }
 
+/// Marks the rows that a pattern names, and returns `false` if there are none. Only `not_applied`
+/// rows are marked, so a pattern can never hide a warning.
+fn mark_outside_requests(definition: &mut Definition, pattern: &str) -> bool {
+    let (name, context) = match pattern.split_once('@') {
+        Some((name, context)) => (name, Some(context)),
+        None => (pattern, None),
+    };
+    let words = name.trim_matches('*').to_lowercase();
+    let is_named = |row: &&mut RowDecl| {
+        let own = row.name.to_lowercase();
+        let has_name = match (name.starts_with('*'), name.ends_with('*')) {
+            (true, true) => own.contains(&words),
+            (false, true) => own.starts_with(&words),
+            _ => row.name == name,
+        };
+        has_name
+            && context.is_none_or(|context| context.parse() == Ok(row.context))
+            && row.verdict.effect() == Effect::NOT_APPLIED
+    };
+    let rows = definition.rows.iter_mut().filter(is_named);
+    rows.map(|row| row.details.outside_requests = true).count() > 0
+}
+
 fn configure(
     definition: &mut Definition,
     settings: Settings,
@@ -153,6 +178,12 @@ fn configure(
                 offset,
                 format!("unknown origin `{name}`; use one of {:?}", Origin::ALL),
             ),
+        }
+    }
+    for pattern in &settings.outside_requests {
+        if !mark_outside_requests(definition, pattern) {
+            let message = format!("`{pattern}` names no `not_applied` row; fix `outside_requests`");
+            report(offset, message);
         }
     }
     let space = match settings.space.as_deref().unwrap_or("numbers") {
