@@ -97,7 +97,7 @@ impl Tracker {
             (Arrival::Late { recovered }, (first, expected))
         } else if next == first && sequence < first {
             (Arrival::Late { recovered: 0 }, (sequence, expected))
-        } else if ahead.cast_signed() > 0 && sequence != 0 {
+        } else if (ahead as i32) > 0 && sequence != 0 {
             push(&mut self.gaps, (expected, ahead));
             (Arrival::Gap { missing: ahead }, (first, next))
         } else {

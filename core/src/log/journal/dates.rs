@@ -34,7 +34,7 @@ impl RawJournal<'_> {
         let (mut is_newest, mut neighbors) = (true, [(u32::MAX, false); 2]);
         for other in self.slots.iter().chain([&self.header.outbox]) {
             let order = |slot: &Slot| slot.get(META) >> ORDER_SHIFT << ORDER_SHIFT;
-            let distance = order(other).wrapping_sub(order(date)).cast_signed();
+            let distance = order(other).wrapping_sub(order(date)) as i32;
             if other.is_free() || distance == 0 {
                 continue;
             }
