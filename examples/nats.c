@@ -6,7 +6,7 @@
 // the publish stays in doubt: even if a read finds nothing, the message may still be on its way.
 //
 // In a cluster, one server can reject a message that another one stores, so most rejections are in
-// doubt. The option --single-server rules this out.
+// doubt. Pass --single-server if only one server and one stream can receive the message.
 //
 //     cc nats.c $(pkg-config --cflags --libs derrno) -lnats
 //     echo "orders.new message id" | ./a.out nats://127.0.0.1:4222 --single-server

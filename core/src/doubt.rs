@@ -131,7 +131,9 @@ flags! { Facts: u16 {
     /// The request is one command or statement, and not a script, batch, pipeline or stored
     /// procedure. Clears [`Doubt::EARLIER_STEP`].
     2 SINGLE_STEP "single_step"
-    /// A single server holds the only copy of the data. Clears [`Doubt::OTHER_REPLICA`].
+    /// Only one server and one stream can receive the request. It is not enough that the data has
+    /// one copy: a second JetStream stream, such as one behind a leaf node, can store a message
+    /// that the first rejects. Clears [`Doubt::OTHER_REPLICA`].
     4 UNREPLICATED "unreplicated"
     /// The request is a statement inside an open transaction, and does not commit it, explicitly or
     /// implicitly. Clears [`Doubt::COMMIT`], and in a retry loop around the

@@ -120,7 +120,7 @@ fn sqlx(error: &sqlx_core::Error) -> Option<Status> {
             }
         }
         sqlx_core::Error::PoolTimedOut => sqlstate("08001"),
-        sqlx_core::Error::PoolClosed => sqlstate("08003"),
+        sqlx_core::Error::PoolClosed => sqlstate("08003").map(|it| it.with_facts(derrno::Facts::NOT_SENT)),
         _ => None, // the caller continues with the error's source
     }
 }

@@ -22,7 +22,9 @@ pub fn from_client(status: i32, js_err_code: i32, message: impl AsRef<[u8]>) -> 
         ERR | NOT_FOUND if js_err_code != 0 => {
             jetstream::from_error(js_err_code, 0, WithoutLocation(message))
         }
-        code => Status::from_code(code),
+        // This status is also used for a response that cannot be parsed.
+        INVALID_ARG => RULES.refine(Status::new(DOMAIN, status), &WithoutLocation(message)),
+        _ => Status::new(DOMAIN, status),
     }
 }
 

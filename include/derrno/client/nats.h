@@ -24,9 +24,10 @@
 // only to the connection's error handler.
 //
 // Most JetStream rejections are in doubt, including a failed compare-and-set, because one server
-// can reject a request that another one applies. If there is a single server, add
-// DERRNO_FACT_UNREPLICATED with derrno_with_facts(). kvStore_Create() and the object store send
-// several requests and return the status of the last one, so they need DERRNO_FACT_SEVERAL_STEPS.
+// can reject a request that another one applies. If only one server and one stream can receive the
+// request, add DERRNO_FACT_UNREPLICATED with derrno_with_facts(). A second stream behind a leaf
+// node makes that false. kvStore_Create() and the object store send several requests and return the
+// status of the last one, so they need DERRNO_FACT_SEVERAL_STEPS.
 static inline struct derrno_status derrno_from_nats(natsStatus status, const jsErrCode *js_err) {
     natsStatus last = NATS_OK;
     const char *text = nats_GetLastError(&last);

@@ -15,9 +15,10 @@
 
 // Returns whether `native` has a row in the context UNDONE.
 static inline bool derrno_sqlite_can_keep_rows_(int32_t native) {
-    return native == DERRNO_SQLITE_ERROR || native == DERRNO_SQLITE_TOOBIG ||
-           native == DERRNO_SQLITE_MISMATCH || native == DERRNO_SQLITE_CONSTRAINT_DATATYPE ||
-           native == DERRNO_SQLITE_CORRUPT_INDEX || native == DERRNO_SQLITE_CORRUPT_VTAB;
+    return native == DERRNO_SQLITE_ERROR || native == DERRNO_SQLITE_CANTOPEN ||
+           native == DERRNO_SQLITE_TOOBIG || native == DERRNO_SQLITE_MISMATCH ||
+           native == DERRNO_SQLITE_CONSTRAINT_DATATYPE || native == DERRNO_SQLITE_CORRUPT_INDEX ||
+           native == DERRNO_SQLITE_CORRUPT_VTAB;
 }
 
 // Returns the extended code for the result of a call. SQLITE_ROW and SQLITE_DONE count as
@@ -71,6 +72,11 @@ static inline struct derrno_status derrno_from_sqlite(sqlite3 *db, int rc) {
     }
 #endif
     if (code.native == SQLITE_ERROR && db != DERRNO_NULL_ && last == SQLITE_ERROR) {
+#if SQLITE_VERSION_NUMBER >= 3038000
+        // Only the compiler reports a position. The text "no such column" can also come from FTS5.
+        if (sqlite3_error_offset(db) >= 0)
+            return derrno_with_context(code, DERRNO_SQLITE_CONTEXT_UNDONE);
+#endif
         const char *message = sqlite3_errmsg(db);
         return derrno_with_text(code, message, strlen(message));
     }

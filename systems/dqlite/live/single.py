@@ -104,6 +104,10 @@ def keep_rows(what, statement):
 keep_rows("STRICT", "INSERT INTO exact VALUES (1), ('text')")
 keep_rows("type of a rowid", "INSERT OR IGNORE INTO place VALUES (7, 'seven'), ('text', 'eight')")
 keep_rows("JSON", "INSERT INTO plain SELECT value FROM (VALUES ('[1]'), ('{')), json_each(column1)")
+one.sql("CREATE VIRTUAL TABLE words USING fts5(a)")
+keep_rows("full-text query", "INSERT INTO plain SELECT 1 UNION ALL SELECT a FROM words('due:x')")
+one.sql("CREATE VIRTUAL TABLE orphan USING fts5(a, content = dropped)")
+keep_rows("content table", "INSERT INTO plain SELECT 1 UNION ALL SELECT a FROM orphan")
 
 # The failure is sent after a partial result set, so a naive reader sees the column count and the
 # first column name.

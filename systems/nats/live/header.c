@@ -30,6 +30,13 @@ static void not_stored(jsCtx *context, jsPubAckErr *error, void *closure) {
     stored_late = 1;
 }
 
+static void reply_with_a_wrong_type(natsConnection *connection, natsSubscription *subscription,
+                                    natsMsg *request, void *closure) {
+    (void)subscription, (void)closure;
+    must(natsConnection_PublishString(connection, natsMsg_GetReply(request), "{\"stream\":1}"));
+    natsMsg_Destroy(request);
+}
+
 static void stream(const char *name, const char *subject, int64_t messages) {
     jsStreamConfig config;
     must(jsStreamConfig_Init(&config));
@@ -76,6 +83,11 @@ int main(int count, char **arguments) {
     publish("a publish to no stream", "nowhere", NULL);
     advise("no responders",
            derrno_from_nats(natsConnection_RequestString(&message, nc, "nobody", "", 60000), NULL));
+    natsSubscription *responder;
+    must(natsConnection_Subscribe(&responder, nc, "odd", reply_with_a_wrong_type, NULL));
+    publish("a response with a field of the wrong type", "odd", NULL);
+    publish("an invalid argument", "odd", &(jsPubOptions){.MaxWait = -1});
+    natsSubscription_Destroy(responder);
     jsCtx_Destroy(js);
     natsConnection_Destroy(nc);
     nats_Close();

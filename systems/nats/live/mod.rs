@@ -189,6 +189,11 @@ fn a_full_disk_keeps_acknowledged_messages() {
     assert_output(&mut script, "nats/full.txt");
 }
 
+#[test]
+fn a_put_over_the_quota_can_evict_the_previous_value() {
+    assert_output(&mut script_with("nats/quota.py", 1), "nats/quota.txt");
+}
+
 /// Sends `lines` over a new connection and reads until `marker` appears. Returns the connection and
 /// the text read.
 fn exchange(port: u16, lines: &str, marker: &str) -> (BufReader<TcpStream>, String) {

@@ -33,7 +33,9 @@ def rejected_but_applied(what, native, send, is_applied):
 
 
 def two_streams():
-    """A hub and a leaf node each have a stream for the same subjects."""
+    """A hub and a leaf node each have a stream for the same subjects. Each stream has a single
+    copy, so this shows why `unreplicated` also requires that only one stream receives the request.
+    """
     address = f"127.0.0.1:{process.free_port()}"
     hub = servers.server(DIRECTORY, HUB, "domain: hub", f'leafnodes {{listen: "{address}"}}')
     hub.up()

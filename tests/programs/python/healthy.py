@@ -6,8 +6,8 @@ The errors are those on the error handling pages of nats-py, kazoo and pyfluss.
 import derrno
 import scenario
 
-# The number of errors that each system provokes, and how many of them may be in doubt: 6 of 56.
-LIMITS = {"nats": (29, 0), "zookeeper": (15, 4), "fluss": (12, 2)}
+# The number of errors that each system provokes, and how many of them may be in doubt: 7 of 56.
+LIMITS = {"nats": (29, 0), "zookeeper": (15, 4), "fluss": (12, 3)}
 
 
 def provoke(system, facts, state, reads, others, run=lambda call: call()):

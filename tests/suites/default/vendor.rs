@@ -30,6 +30,22 @@ fn both_providers_conform() {
     suite.compare(&suite.run("library", &library()), &suite.run("copy", &copy));
 }
 
+#[test]
+fn a_bug_in_one_release_is_stated_in_the_header_and_beside_the_vendored_row() {
+    let out = scratch("vendor-bug");
+    let copy = vendor_exactly(&out, "dqlite");
+    let source = fs::read_to_string(copy.join("derrno.c")).unwrap();
+    let header = read("include/derrno/dqlite.h");
+    for (text, line) in [
+        (&header, "#define DERRNO_SQLITE_IOERR_NOT_LEADER "),
+        (&source, "    DERRNO_ROW_(10250, ANY,"),
+    ] {
+        let before = text.split_once(line).expect(line).0.lines().rev();
+        let mut comment = before.take_while(|line| line.starts_with("//"));
+        assert!(comment.any(|line| line.contains("1.18.2")), "{line}");
+    }
+}
+
 /// CSV cells that try to break out of a C string or comment. Each `#error` would fail the build if
 /// it were treated as code.
 const HOSTILE: [&str; 6] = [

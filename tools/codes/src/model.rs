@@ -210,6 +210,13 @@ pub struct RowDecl {
 }
 
 impl RowDecl {
+    /// Returns the sentence with which generated source code warns about a bug in one release.
+    #[must_use]
+    pub fn bug_warning(&self) -> Option<String> {
+        let caveat = self.details.caveat.trim_end_matches('.');
+        (self.details.has_release_bug).then(|| format!("Known exception: {caveat}."))
+    }
+
     /// Creates a base row with the default verdict for its kind.
     #[must_use]
     pub const fn new(
@@ -265,6 +272,9 @@ pub struct Details {
     pub review: &'static str,
     /// An exception to the verdict, such as the releases in which it is wrong, or `""`.
     pub caveat: &'static str,
+    /// Whether the caveat describes a bug in one release that makes the verdict wrong. Generated
+    /// source code repeats such a caveat, because a program cannot learn it from the verdict.
+    pub has_release_bug: bool,
     /// The names of the arguments that firmware logs with the code, or `""`; see
     /// [`Field`](crate::Field).
     pub fields: &'static str,
@@ -283,6 +293,7 @@ impl Details {
         evidence: Evidence::Inferred,
         review: "",
         caveat: "",
+        has_release_bug: false,
         fields: "",
     };
 }

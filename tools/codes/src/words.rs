@@ -25,7 +25,7 @@ pub fn effect(verdict: Verdict) -> &'static str {
 const SETTLED_BY: [(Doubt, Facts, &str); 4] = [
     (Doubt::EARLIER_COPY, Facts::SENT_ONCE, "no client or proxy sent the request twice"),
     (Doubt::EARLIER_STEP, Facts::SINGLE_STEP, "the request is one command or statement"),
-    (Doubt::OTHER_REPLICA, Facts::UNREPLICATED, "a single server holds the only copy"),
+    (Doubt::OTHER_REPLICA, Facts::UNREPLICATED, "only one server and one stream can receive the request"),
     (Doubt::COMMIT, Facts::BEFORE_COMMIT, "the request does not commit its transaction"),
 ];
 

@@ -283,6 +283,7 @@ fn host_details(domains: &[Definition]) -> String {
             evidence,
             review,
             caveat,
+            has_release_bug,
             fields,
         } = row.details;
         let prints = list(prints, |(client, text)| {
@@ -301,13 +302,18 @@ fn host_details(domains: &[Definition]) -> String {
             texts.iter().filter(|(_, text)| !text.is_empty()),
             |(key, text)| format!("{key}: {text:?}, "),
         );
+        let bug = if has_release_bug {
+            "has_release_bug: true, "
+        } else {
+            ""
+        };
         let outside = if outside_requests {
             "outside_requests: true, "
         } else {
             ""
         };
         format!(
-            "    ({place}, D {{ mentions: {mentions:?}, evidence: {evidence:?}, prints: &[{prints}], {texts}{outside}..D::NONE }}),\n"
+            "    ({place}, D {{ mentions: {mentions:?}, evidence: {evidence:?}, prints: &[{prints}], {texts}{outside}{bug}..D::NONE }}),\n"
         )
     };
     let domain = |domain: &Definition| {

@@ -130,3 +130,41 @@ fn every_problem_is_reported_with_its_file_and_line() {
     ];
     assert_eq!(places, expected, "{report}");
 }
+
+#[test]
+fn a_caveat_that_contradicts_not_applied_is_rejected() {
+    // The effect, the reasons for doubt, the caveat's type, and whether the row is valid.
+    let cases = [
+        ("not_applied", "", "stored", false),
+        ("maybe_applied", "earlier_copy", "stored", false),
+        ("maybe_applied", "", "stored", true),
+        ("not_applied", "", "assumption", true),
+        ("not_applied", "", "meaning", true),
+        ("not_applied", "", "bug in acme/valve@3.2", true),
+        ("not_applied", "", "bug in acme/valve@3.1", false),
+        ("not_applied", "", "note", false),
+    ];
+    let mut codes =
+        "domain,domain_number,native,name,kind,effect,doubt,message,evidence,review,caveat\n"
+            .to_owned();
+    let mut expected = Vec::new();
+    for (line, (effect, doubt, kind, is_valid)) in (2..).zip(cases) {
+        codes += &format!(
+            "valve,60,{line},E{line},io,{effect},{doubt},it failed; retry,reviewed,all,{kind}: x\n"
+        );
+        expected.extend((!is_valid).then(|| format!("systems/valve/codes.csv:{line}")));
+    }
+    let reviews = "[all]\nupstream = \"acme/valve@3.2\"\nsites = [\"a.c: f\"]\nfinding = \"x\"\n";
+    let directory = copy_of_data("caveats");
+    add_valve(
+        &directory,
+        &[
+            ("codes.csv", &codes),
+            ("system.toml", &documented("toml")),
+            ("reviews.toml", reviews),
+        ],
+    );
+    let report = xtask::generate(&directory).err().unwrap().to_string();
+    let places = report.lines().filter_map(|line| line.split(": ").next());
+    assert_eq!(places.collect::<Vec<_>>(), expected, "{report}");
+}

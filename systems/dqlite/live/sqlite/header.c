@@ -1,6 +1,7 @@
 // Tests derrno/client/sqlite.h against libsqlite3. Argument: the path of a database.
 #include <derrno/client/sqlite.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 
 #include "show.h"
 
@@ -16,6 +17,38 @@ static sqlite3 *open_file(const char *path) {
 static void run(const char *what, sqlite3 *db, const char *sql) {
     struct derrno_status code = derrno_from_sqlite(db, sqlite3_exec(db, sql, NULL, NULL, NULL));
     advise(what, code);
+}
+
+// Runs a statement that fails, and reports whether COMMIT then stores any of its rows.
+static void keep_rows(const char *what, sqlite3 *db, const char *sql, bool may_open_files) {
+    struct rlimit usual, limit;
+    sqlite3_exec(db, "DELETE FROM kept; BEGIN; INSERT INTO t VALUES (NULL)", NULL, NULL, NULL);
+    getrlimit(RLIMIT_NOFILE, &usual);
+    limit = usual;
+    if (!may_open_files) limit.rlim_cur = 0;
+    setrlimit(RLIMIT_NOFILE, &limit);
+    run(what, db, sql);
+    setrlimit(RLIMIT_NOFILE, &usual);
+    sqlite3_exec(db, "COMMIT; DELETE FROM kept", NULL, NULL, NULL);
+    puts(sqlite3_changes(db) > 0 ? "its first rows are stored" : "nothing is stored");
+}
+
+static void fail_without_a_statement_journal(sqlite3 *db) {
+    run("full-text tables", db,
+        "CREATE TABLE kept (a); PRAGMA temp_store = FILE;"
+        "CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('x');"
+        "CREATE VIRTUAL TABLE orphan USING fts5(a, content = dropped)");
+#define AFTER_A_ROW "INSERT INTO kept SELECT 1 UNION ALL SELECT "
+    keep_rows("a missing column in the SQL", db, AFTER_A_ROW "due FROM f", true);
+    keep_rows("a missing column in a full-text query", db, AFTER_A_ROW "a FROM f('due:x')", true);
+    keep_rows("a missing rank function", db, AFTER_A_ROW "rank FROM f('x', 'nope()')", true);
+    keep_rows("a missing content table", db, AFTER_A_ROW "a FROM orphan", true);
+    keep_rows("a temporary file that cannot be opened", db,
+              AFTER_A_ROW "* FROM (WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n "
+                          "WHERE i < 99999) SELECT DISTINCT i || '................................"
+                          "................................' FROM n)",
+              false);
+    run("a database that cannot be opened", db, "ATTACH '/no/such/directory' AS none");
 }
 
 int main(int count, char **arguments) {
@@ -40,6 +73,8 @@ int main(int count, char **arguments) {
     run("a page limit", db, "PRAGMA max_page_count = 1");
     run("a full database in it", db, "INSERT INTO t VALUES (8), (zeroblob(100000))");
     run("its end", db, "ROLLBACK; PRAGMA max_page_count = 1000");
+
+    fail_without_a_statement_journal(db);
 
     sqlite3_prepare_v2(other, "SELECT a FROM t", -1, &reader, NULL);
     advise("a row", derrno_from_sqlite(other, sqlite3_step(reader)));

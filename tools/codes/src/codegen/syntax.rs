@@ -19,6 +19,19 @@ pub(crate) fn comment(text: &str) -> String {
     }
 }
 
+/// Returns a `//` comment in lines of at most 100 columns, unless a single word is longer.
+pub(crate) fn paragraph(text: &str) -> String {
+    const WIDTH: usize = 100 - "// ".len();
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut() {
+            Some(line) if line.len() + word.len() < WIDTH => line.extend([" ", word]),
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines.iter().map(|line| comment(line) + "\n").collect()
+}
+
 /// Escapes `special`, every byte that is not printable ASCII, and trigraphs, because `??/` is a
 /// backslash in C99.
 fn escape(text: &str, special: &str) -> String {

@@ -319,6 +319,7 @@ impl<'a> Cells<'a> {
                 evidence: evidence.unwrap_or(Evidence::Inferred),
                 review: self.text("review"),
                 caveat: self.text("caveat"),
+                has_release_bug: false,
                 fields: self.fields(),
             },
             line,

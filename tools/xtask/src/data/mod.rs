@@ -2,6 +2,7 @@
 //! describes the files.
 
 mod causes;
+mod caveats;
 mod platforms;
 mod reviews;
 mod rows;
@@ -56,6 +57,7 @@ pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
         let reviews = reviews.map_or(Vec::new(), |source| {
             reviews::read(&source, &domains, problems)
         });
+        caveats::resolve(&codes, &mut domains, &reviews, problems);
         reviews::check(&codes, &domains, &reviews, &read_back, problems);
         data.reviews.extend(reviews);
         if let Some(texts) = texts {

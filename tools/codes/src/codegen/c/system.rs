@@ -6,7 +6,7 @@ use std::fmt::Write;
 use crate::{Definition, Space};
 
 use super::text::constant_name;
-use crate::codegen::syntax::comment;
+use crate::codegen::syntax::{comment, paragraph};
 use crate::codegen::tables::constant;
 
 /// Returns the names of the systems that these domains belong to.
@@ -139,6 +139,8 @@ pub fn codes<'a>(domains: impl Iterator<Item = &'a Definition>) -> Result<String
             } else {
                 format!("DERRNO_{upper}_{}", constant(domain.name, row.name))
             };
+            let same_number = domain.rows.iter().filter(|it| it.native == row.native);
+            text.extend(same_number.filter_map(|it| Some(paragraph(&it.bug_warning()?))));
             let _ = writeln!(text, "#define {name} {}", number(row.native));
             if let Some(other) = taken.insert(name.clone(), row.name) {
                 return Err(format!(

@@ -87,7 +87,7 @@ pub fn vocabulary() -> String {
         let meaning = match fact {
             Facts::SENT_ONCE => "no client or proxy resent the request or answered it",
             Facts::SINGLE_STEP => "one command, not a script, batch or procedure",
-            Facts::UNREPLICATED => "a single server holds the only copy of the data",
+            Facts::UNREPLICATED => "only one server and one stream can receive the request",
             Facts::BEFORE_COMMIT => "a statement in a transaction that stays open",
             Facts::RESENT => "the client resends requests and reports only the last error",
             Facts::SEVERAL_STEPS => "the request's steps are not rolled back together",

@@ -412,13 +412,16 @@ fn constants(domain: &Definition) -> Result<String, String> {
             ""
         };
         let message = escaped(row.message);
+        let warning = row.bug_warning().map_or(String::new(), |warning| {
+            format!("///\n/// {}\n", escaped(&warning))
+        });
         let owner = if domain.name == "sqlite" && DQLITE_EXTENSIONS.contains(&row.name) {
             "Domain::DQLITE"
         } else {
             "DOMAIN"
         };
         text += &format!(
-            "/// `{}`: {message}.{retired}\npub const {name}: Code = Code::new({owner}, {});\n",
+            "/// `{}`: {message}.{retired}\n{warning}pub const {name}: Code = Code::new({owner}, {});\n",
             row.name, row.native
         );
     }
