@@ -9,11 +9,14 @@ use crate::code::{derrno_status, derrno_verdict};
 use crate::pointer::{c_str, string_bytes, text, write, write_sized};
 
 /// In derrno_row.flags: the peer closes the connection after this error.
+/// vendor: omit
 pub const DERRNO_ROW_CLOSES: u32 = 1;
 /// In derrno_row.flags: no current release sends this code.
+/// vendor: omit
 pub const DERRNO_ROW_RETIRED: u32 = 2;
 
 /// One row of a domain's table; see derrno_row_at().
+/// vendor: omit
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_row {

@@ -9,6 +9,7 @@ use crate::pointer::{buffer, c_str};
 
 /// The ABI version. Within one ABI version, functions and constants may be added, but are never
 /// changed or removed.
+/// vendor: omit
 pub const DERRNO_ABI_VERSION: u32 = 1;
 
 /// Returns the system's own name for a code, such as "SQLITE_BUSY", or "" if the code is unlisted.

@@ -9,17 +9,22 @@ use crate::code::derrno_status;
 use crate::pointer::{bytes, write_sized};
 
 /// Decoder result: a complete message that is not an error.
+/// vendor: omit
 pub const DERRNO_DECODED_NOT_AN_ERROR: c_int = 0;
 /// Decoder result: a complete message that is an error.
+/// vendor: omit
 pub const DERRNO_DECODED_FAILED: c_int = 1;
 /// Decoder result: more bytes are needed.
+/// vendor: omit
 pub const DERRNO_DECODED_INCOMPLETE: c_int = 2;
 /// Decoder result: the input is not a valid message in this protocol.
+/// vendor: omit
 pub const DERRNO_DECODED_MALFORMED: c_int = 3;
 
 /// The output of a derrno_decode_*() function. The decoders are declared in each system's header
 /// and return a DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field
 /// except `length` is zero. Library only.
+/// vendor: omit
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_decoded {

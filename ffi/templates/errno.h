@@ -21,10 +21,14 @@ static inline int32_t derrno_errno_translate_(uint32_t error) {
 #else
     // Compilers turn each of these dense switch statements into a table.
 #ifdef _WIN32
+// vendor: if winsock
     switch (error) { // WSAGetLastError()
 @WINSOCK@
     default: break;
     }
+// vendor: else
+// vendor: add #error "Winsock's codes are not vendored; add --port=windows"
+// vendor: end
 #endif
     switch (error) {
 @SYMBOLS@

@@ -24,7 +24,11 @@
 #include <derrno/retry_state.h>
 
 #if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || !defined DERRNO_RANDOM
+// vendor: if library
 #error "derrno has no port for this platform: include one first; see <derrno/port.h>"
+// vendor: else
+// vendor: add #error "derrno has no port for this platform: vendor one with --port and include it"
+// vendor: end
 #endif
 
 // Whether a request was applied. Always compare an outcome with one of these constants, because

@@ -76,14 +76,18 @@ pub fn vendor_exactly(out: &Path, arguments: &str) -> PathBuf {
             _ => options.systems.push(word.to_owned()),
         }
     }
-    let sources = Sources::read(&root("")).expect("include/ and ffi/vendor/ can be read");
-    let files = vendor::generate(&options, &sources, definitions(), &custom::definitions());
+    let files = vendor::generate(&options, &sources(), definitions(), &custom::definitions());
     let directory = out.join("vendored");
     files
         .unwrap_or_else(|error| panic!("{error}"))
         .write(&directory)
         .expect("the copy can be written");
     directory
+}
+
+/// Returns the C files from which the generator makes a vendored copy.
+pub fn sources() -> Sources {
+    Sources::read(&root("")).expect("include/ and ffi/vendor/ can be read")
 }
 
 /// Like [`vendor_exactly`] with `--split`, for programs that include the library's headers.

@@ -24,12 +24,16 @@ pub unsafe extern "C" fn derrno_from_fluss(
 }
 
 /// For derrno_decode_fluss(): a complete frame, including its length prefix.
+/// vendor: omit
 pub const DERRNO_FLUSS_PART_FRAME: c_int = 0;
 /// For derrno_decode_fluss(): the protobuf message of an item whose code is field 1.
+/// vendor: omit
 pub const DERRNO_FLUSS_PART_ITEM_1: c_int = 1;
 /// For derrno_decode_fluss(): the protobuf message of an item whose code is field 2.
+/// vendor: omit
 pub const DERRNO_FLUSS_PART_ITEM_2: c_int = 2;
 /// For derrno_decode_fluss(): the protobuf message of an item whose code is field 3.
+/// vendor: omit
 pub const DERRNO_FLUSS_PART_ITEM_3: c_int = 3;
 
 /// Decodes a response from a Fluss server.

@@ -51,10 +51,13 @@ pub unsafe extern "C" fn derrno_from_nats_client(
 }
 
 /// For derrno_decode_nats(): a control line, such as "-ERR ...".
+/// vendor: omit
 pub const DERRNO_NATS_PART_LINE: c_int = 0;
 /// For derrno_decode_nats(): the header block of a message.
+/// vendor: omit
 pub const DERRNO_NATS_PART_HEADERS: c_int = 1;
 /// For derrno_decode_nats(): the JSON body of a JetStream reply or acknowledgement.
+/// vendor: omit
 pub const DERRNO_NATS_PART_JETSTREAM: c_int = 2;
 
 /// Decodes data from a NATS server.

@@ -24,12 +24,16 @@ pub extern "C" fn derrno_from_zookeeper_client(rc: i32, state: i32) -> derrno_st
 }
 
 /// For derrno_decode_zookeeper(): the reply to an ordinary request.
+/// vendor: omit
 pub const DERRNO_ZOOKEEPER_PART_REPLY: c_int = 0;
 /// For derrno_decode_zookeeper(): the reply to a connect request.
+/// vendor: omit
 pub const DERRNO_ZOOKEEPER_PART_CONNECT: c_int = 1;
 /// For derrno_decode_zookeeper(): the reply to a multi request.
+/// vendor: omit
 pub const DERRNO_ZOOKEEPER_PART_MULTI: c_int = 2;
 /// For derrno_decode_zookeeper(): the reply to a read-only multi request.
+/// vendor: omit
 pub const DERRNO_ZOOKEEPER_PART_MULTI_READ: c_int = 3;
 
 /// Decodes a reply from a ZooKeeper server.

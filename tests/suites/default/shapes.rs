@@ -148,7 +148,7 @@ fn every_index_layout_agrees_with_its_rows_in_rust_and_c() {
             let _ = writeln!(queries, "{i} {native}");
             let _ = writeln!(expected_output, "{verdict}");
         }
-        program += &c::lookup(domain);
+        program += &c::lookup(&derrno_tests::c::sources(), domain);
         let _ = writeln!(
             cases,
             "        case {i}: verdict = derrno_{name}_classify((int32_t)native); break;"

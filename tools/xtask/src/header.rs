@@ -9,6 +9,7 @@ use std::fmt::Write;
 use derrno_codes::Definition;
 use derrno_codes::codegen::c;
 use derrno_codes::codegen::tables::constant;
+use derrno_codes::codegen::vendor::Sources;
 
 use crate::data::{Data, Platform};
 use crate::source::root;
@@ -19,6 +20,7 @@ const SOURCES: [&str; 5] = ["code.rs", "generic.rs", "names.rs", "catalog.rs", "
 
 /// Returns the path and the contents of each header.
 pub(crate) fn files(data: &Data) -> Vec<(String, String)> {
+    let sources = Sources::read(&root("")).expect("include/ and ffi/vendor/ can be read");
     let domains = &data.domains;
     let errno = domains
         .iter()
@@ -30,7 +32,7 @@ pub(crate) fn files(data: &Data) -> Vec<(String, String)> {
             .iter()
             .filter(|domain| domain.system == system)
             .collect();
-        let lookups: String = domains.iter().map(|domain| c::lookup(domain)).collect();
+        let lookups: String = domains.iter().map(|domain| c::lookup(&sources, domain)).collect();
         let lookups = format!("#include <derrno/lookup.h>\n{lookups}");
         let mut declarations = declarations(system);
         match system {
@@ -38,7 +40,7 @@ pub(crate) fn files(data: &Data) -> Vec<(String, String)> {
             "errno" => declarations += &errno_functions(errno, &data.platforms),
             _ => {}
         }
-        let header = c::system_header(system, &domains, &declarations, &lookups);
+        let header = c::system_header(&sources, system, &domains, &declarations, &lookups);
         files.push((
             format!("include/derrno/{system}.h"),
             header.expect("the constants were checked"),
@@ -54,27 +56,16 @@ fn main_header(errno: &Definition) -> String {
         .find(|row| row.name == "NO_RESPONSE")
         .expect("errno has this row");
     let (first_status, no_response) = (400, no_response.native);
-    let constants = format!(
-        "
-#define DERRNO_VERSION \"{version}\"
-
-// Domain numbers from this value up are for custom tables.
-#define DERRNO_DOMAIN_FIRST_CUSTOM {first_custom:#06x}
-
-// Internal: DERRNO_DOMAIN_ERRNO and DERRNO_ERRNO_NO_RESPONSE, for use without the errno system.
-#define DERRNO_DOMAIN_ERRNO_ {domain}
-#define DERRNO_NO_RESPONSE_ {no_response}
-
-// A context is one byte, so an HTTP error status is stored with an offset.
-#define DERRNO_HTTP_STATUS_OFFSET {offset}
-#define DERRNO_FIRST_HTTP_STATUS_ {first_status}
-{vocabulary}",
-        version = env!("CARGO_PKG_VERSION"),
-        first_custom = derrno::Domain::FIRST_CUSTOM.number(),
-        domain = errno.number,
-        offset = first_status - u16::from(derrno::internal::context_byte(first_status)),
-        vocabulary = c::vocabulary().trim_end()
-    );
+    let first_custom = format!("{:#06x}", derrno::Domain::FIRST_CUSTOM.number());
+    let offset = first_status - u16::from(derrno::internal::context_byte(first_status));
+    let constants = include_str!("../../../ffi/templates/constants.h")
+        .replace("@VERSION@", env!("CARGO_PKG_VERSION"))
+        .replace("@FIRST_CUSTOM@", &first_custom)
+        .replace("@DOMAIN@", &errno.number.to_string())
+        .replace("@NO_RESPONSE@", &no_response.to_string())
+        .replace("@OFFSET@", &offset.to_string())
+        .replace("@FIRST_STATUS@", &first_status.to_string());
+    let constants = format!("\n{constants}{}", c::vocabulary().trim_end());
     let mut config = config();
     config.header = Some(include_str!("../../../ffi/templates/front.h").trim().into());
     config.sys_includes = ["stdbool.h", "stddef.h", "stdint.h"]

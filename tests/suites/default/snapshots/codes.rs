@@ -43,6 +43,7 @@ fn constants() -> HashMap<(String, i32), String> {
         for define in rest
             .lines()
             .skip(1)
+            .filter(|line| !line.starts_with("//"))
             .map_while(|line| line.strip_prefix("#define "))
         {
             let (name, number) = define.split_once(' ').expect("a number");

@@ -1,11 +1,12 @@
 //! A domain's inline lookup. It uses the same arrays as the Rust lookup, and relies on
 //! `include/derrno/lookup.h` to read them.
 
-use std::fmt::{LowerHex, Write};
+use std::fmt::LowerHex;
 
 use crate::Definition;
 
 use crate::codegen::tables::{Hash, index};
+use crate::codegen::vendor::Sources;
 
 /// Returns the name of the function that maps a domain's native numbers to verdicts.
 ///
@@ -22,7 +23,7 @@ pub fn lookup_name(domain: &Definition) -> String {
 /// Returns the definition of the function named by [`lookup_name`]. The arrays are local, so an
 /// unused lookup adds nothing to the binary.
 #[must_use]
-pub fn lookup(domain: &Definition) -> String {
+pub fn lookup(sources: &Sources, domain: &Definition) -> String {
     let index = index(domain);
     let mut body = array("derrno_verdict dense", &index.dense, hex);
     let sparse = if index.sparse.is_empty() {
@@ -40,43 +41,40 @@ pub fn lookup(domain: &Definition) -> String {
                 &hash.displacements,
                 u16::to_string,
             );
-            let _ = writeln!(
-                body,
-                "    static const struct derrno_hash_ hash = {{\n        \
-                 displacements, {}, {}, {}, {}}};",
+            let fields = format!(
+                "{}, {}, {}, {}",
                 hex(&hash.factor),
                 index.sparse.len(),
                 hash.homes(),
                 hash.shift()
             );
+            body += &sources.template("inline hash", &[("fields", &fields)]);
             (0, 0, "derrno_hashed_(&hash, &table")
         }
     };
-    let _ = writeln!(
-        body,
-        "    static const struct derrno_index_ table = {{\n        \
-         dense, {sparse}, {}, {}, {}, {}, {shift}, {}}};",
+    let fields = format!(
+        "dense, {sparse}, {}, {}, {}, {}, {shift}, {}",
         index.low,
         index.mask,
         hex(&factor),
         index.dense.len() - 1,
         index.block
     );
-    let result = if index.primary == index.mask {
-        format!("return {call}, native);")
+    let probes = if index.primary == index.mask {
+        "one inline probe"
     } else {
-        format!(
-            "const derrno_verdict verdict = {call}, native);\n    \
-             if (!derrno_is_unlisted(verdict)) return verdict;\n    \
-             return derrno_into_unlisted_({call}, native & {}));",
-            index.primary
-        )
+        "two inline probes"
     };
-    format!(
-        "\n// Returns the verdict for a number in the {} domain, using an inline lookup.\n\
-         static inline derrno_verdict {}(int32_t native) {{\n{body}    {result}\n}}\n",
-        domain.name,
-        lookup_name(domain)
+    let primary = index.primary.to_string();
+    sources.template(
+        "inline lookup",
+        &[
+            ("domain", domain.name),
+            ("function", &lookup_name(domain)),
+            ("arrays", &body),
+            ("index", &fields),
+            ("body", &sources.template(probes, &[("call", call), ("primary", &primary)])),
+        ],
     )
 }
 

@@ -8,6 +8,7 @@ use crate::{Definition, Space};
 use super::text::constant_name;
 use crate::codegen::syntax::{comment, paragraph};
 use crate::codegen::tables::constant;
+use crate::codegen::vendor::Sources;
 
 /// Returns the names of the systems that these domains belong to.
 #[must_use]
@@ -33,52 +34,37 @@ pub fn required_systems(system: &str) -> &'static [&'static str] {
 ///
 /// Fails if two codes would have the same constant.
 pub fn system_header(
+    sources: &Sources,
     system: &str,
     domains: &[&Definition],
     declarations: &str,
     lookups: &str,
 ) -> Result<String, String> {
-    let guard = format!("DERRNO_SYSTEM_{}_H", system.to_ascii_uppercase());
-    let mut text = format!(
-        "// SPDX-License-Identifier: {}\n//\n\
-         // Error codes for {system}. Generated from its table; do not edit.\n\
-         #ifndef {guard}\n#define {guard}\n\n#include <derrno.h>\n",
-        env!("CARGO_PKG_LICENSE")
-    );
     // If the linked library or vendored copy lacks this system, its constants would compile but be
-    // classified as unknown.
-    let vendored = format!("DERRNO_VENDORED_{}", system.to_ascii_uppercase());
+    // classified as unknown. The header checks for that. The library has no custom domains.
     let condition = if domains.iter().any(|domain| is_custom(domain)) {
         ""
     } else {
         "defined(DERRNO_VENDORED) && "
     };
-    let _ = writeln!(
-        text,
-        "#if {condition}!defined({vendored})\n\
-         #error \"{system} is not vendored; add it to `derrno vendor`\"\n#endif"
-    );
-    for other in required_systems(system) {
-        let _ = writeln!(text, "#include <derrno/{other}.h>");
-    }
-    text += "\n";
-    for domain in domains {
-        let _ = writeln!(
-            text,
-            "#define {} {}",
-            domain_constant(domain),
-            domain.number
-        );
-    }
-    text.extend(domains.iter().map(|domain| contexts(domain)));
-    text += &codes(domains.iter().copied())?;
-    // The declarations come last because they include inline functions that use the constants and
-    // the lookups.
-    let _ = write!(
-        text,
-        "\n// BEGIN lookup\n{lookups}// END lookup\n{declarations}\n#endif\n"
-    );
-    Ok(text)
+    let include = |other| format!("#include <derrno/{other}.h>\n");
+    let includes: String = required_systems(system).iter().map(include).collect();
+    let define = |it: &&Definition| format!("#define {} {}\n", domain_constant(it), it.number);
+    let mut constants: String = domains.iter().map(define).collect();
+    constants.extend(domains.iter().map(|domain| contexts(domain)));
+    constants += &codes(domains.iter().copied())?;
+    Ok(sources.template(
+        "system header",
+        &[
+            ("system", system),
+            ("SYSTEM", &system.to_ascii_uppercase()),
+            ("condition", condition),
+            ("includes", &includes),
+            ("constants", &constants),
+            ("lookups", lookups),
+            ("declarations", declarations),
+        ],
+    ))
 }
 
 fn is_custom(domain: &Definition) -> bool {
