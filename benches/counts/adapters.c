@@ -2,12 +2,16 @@
 // of every call separately. A line has the adapter, the error number and the message, separated by
 // single spaces. Prints each code.
 #include <derrno/dqlite.h>
+#include <derrno/fauna.h>
 #include <derrno/fluss.h>
 #include <derrno/nats.h>
 #include <derrno/sqlstate.h>
+#include <derrno/zookeeper.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+enum { CONNECTED = 3 }; // the state of a ZooKeeper handle
 
 struct call {
     int32_t number;
@@ -24,6 +28,8 @@ struct call {
 MEASURED(dqlite, derrno_from_dqlite_client(1, (uint64_t)call->number, call->text))
 MEASURED(errno, derrno_from_errno(call->number))
 MEASURED(connect, derrno_from_connect(call->number))
+MEASURED(fauna, derrno_from_fauna(call->text, call->number))
+MEASURED(zookeeper, derrno_from_zookeeper_client(call->number, CONNECTED))
 MEASURED(fluss, derrno_from_fluss(call->number, call->text, call->len))
 MEASURED(jetstream, derrno_from_jetstream(call->number, 503, call->text))
 MEASURED(sqlstate, derrno_from_sqlstate(call->state, "ERROR", call->text))
@@ -34,6 +40,7 @@ static const struct {
 } adapters[] = {
     {"dqlite", measured_dqlite}, {"errno", measured_errno},         {"connect", measured_connect},
     {"fluss", measured_fluss},   {"jetstream", measured_jetstream}, {"sqlstate", measured_sqlstate},
+    {"fauna", measured_fauna},   {"zookeeper", measured_zookeeper},
 };
 
 // callgrind writes the counts after each call of this function.

@@ -181,8 +181,11 @@ impl Status {
     /// Sets the context to an HTTP status from 400 to 599, and removes it for any other number.
     #[must_use]
     pub const fn with_http_status(self, http_status: u16) -> Status {
-        let is_status = http_status > LAST_NUMBERED_CONTEXT;
-        self.with_context_number(if is_status { http_status } else { 0 })
+        let context = match http_status {
+            400..=599 => (http_status - HTTP_STATUS_OFFSET) as u8,
+            _ => 0,
+        };
+        Status { context, ..self }
     }
 
     /// Returns the number of the context, or 0 if there is none.

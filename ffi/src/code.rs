@@ -73,7 +73,7 @@ const LAST_DOMAIN: u32 = match Domain::ALL.last() {
 
 #[inline(never)]
 extern "C" fn classify_slowly(status: derrno_status) -> derrno_verdict {
-    Status::from(status).verdict_with_details().bits()
+    Status::from(status).verdict().bits()
 }
 
 /// `DERRNO_OP_WRITE`, which has a bit of its own in C.

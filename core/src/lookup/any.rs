@@ -33,7 +33,8 @@ use crate::verdict::Verdict;
 /// An unlisted number gets its domain's fallback verdict. For an unknown, custom or disabled
 /// domain, the kind is [`Kind::UNKNOWN`](crate::Kind::UNKNOWN). Both results are marked
 /// [unlisted](Verdict::is_unlisted).
-#[inline]
+#[cfg_attr(target_pointer_width = "64", inline(always))]
+#[cfg_attr(not(target_pointer_width = "64"), inline)]
 #[must_use]
 pub const fn classify(domain: Domain, native: i32) -> Verdict {
     #[cfg(all(target_pointer_width = "64", feature = "all"))]
@@ -49,7 +50,6 @@ macro_rules! lookups {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
         /// Dispatches to the per-domain lookup function. Inlining it for a constant domain removes
         /// the other domains from the program.
-        #[cfg(any(test, not(all(target_pointer_width = "64", feature = "all"))))]
         #[inline]
         const fn by_domain(domain: Domain, native: i32) -> Verdict {
             match domain.number() {
@@ -85,19 +85,36 @@ const fn without_errno(native: i32) -> Verdict {
 
 #[cfg(all(target_pointer_width = "64", feature = "all"))]
 mod hashed {
-    use super::{Domain, Verdict};
-    use crate::generated::all::{CODES, DOMAINS, ROWS, classify_in_domain};
+    use super::{Domain, Verdict, by_domain};
+    use crate::generated::all::{DOMAINS, LEN, RUNS, classify_in_domain};
+    use crate::lookup::columns;
     use crate::table::parts::{DELEGATE, NONE, Region};
 
-    /// The codes, padded to a power of two because a mask is cheaper than a bounds check.
-    static SLOTS: [(i32, u32); CODES.len().next_power_of_two()] = {
-        let mut slots = [(0, 0); CODES.len().next_power_of_two()];
-        let mut i = 0;
-        while i < CODES.len() {
-            slots[i] = CODES[i];
-            i += 1;
+    /// The slots are padded to a power of two, because a mask is cheaper than a bounds check.
+    const PADDED_LEN: usize = LEN.next_power_of_two();
+
+    static SLOTS: [(i32, u32); PADDED_LEN] = FILLED.0;
+    static ROWS: [u16; LEN] = FILLED.1;
+
+    /// Copies the verdict and the row of each code from its domain's own tables.
+    const FILLED: ([(i32, u32); PADDED_LEN], [u16; LEN]) = {
+        let (mut slots, mut rows, mut run) = ([(0, 0); PADDED_LEN], [NONE; LEN], 0);
+        while run < RUNS.len() {
+            let (number, first, last) = RUNS[run];
+            let (domain, region) = (Domain::new(number), &DOMAINS[number as usize]);
+            let index = columns::rows(domain).expect("every system is enabled");
+            let mut offset = 0;
+            while offset <= last - first {
+                let (native, slot) = (first + offset, region.slot(first + offset));
+                slots[slot] = (native, by_domain(domain, native).bits() ^ region.unlisted);
+                if let Some(row) = index.base(native) {
+                    rows[slot] = row;
+                }
+                offset += 1;
+            }
+            run += 1;
         }
-        slots
+        (slots, rows)
     };
 
     #[inline(always)]
@@ -126,7 +143,7 @@ mod hashed {
         let slot = region.slot(native);
         match ROWS.get(slot) {
             Some(row) if *row != NONE && SLOTS[slot & (SLOTS.len() - 1)].0 == native => Some(*row),
-            _ if region.unlisted == DELEGATE => crate::lookup::columns::rows(domain)?.base(native),
+            _ if region.unlisted == DELEGATE => columns::rows(domain)?.base(native),
             _ => None,
         }
     }
@@ -143,8 +160,7 @@ mod tests {
         }
     }
 
-    /// The combined table and the per-domain lookups are generated separately, so comparing them
-    /// checks both.
+    /// Checks that every code has its slot, and that no other number matches one.
     #[test]
     fn combined_table_matches_domain_lookups() {
         for number in 0..=u8::MAX {

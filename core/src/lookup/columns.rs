@@ -9,13 +9,11 @@
 //! feature.
 
 use crate::domain::{Domain, domains};
-use crate::table::parts::{Attributes, NameIndex, RowIndex, Rules, Strings, Table, Variants};
-use crate::verdict::Verdict;
+use crate::table::parts::{Attributes, NameIndex, RowIndex, Rules, Strings, Table};
 
 macro_rules! columns {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
         columns!(@each [$($number $module $feature)*]
-            variants VARIANTS Variants,
             rows ROW_INDEX RowIndex,
             names NAMES Strings,
             messages MESSAGES Strings,
@@ -24,23 +22,13 @@ macro_rules! columns {
             rules RULES Rules,
             table TABLE Table,
         );
-
-        /// Returns the fallback verdict for a domain's unlisted numbers in this context, if the
-        /// context defines one.
-        #[inline(always)]
-        pub(super) fn unlisted_in(domain: Domain, context: u16) -> Option<Verdict> {
-            match (domain.number(), context) {
-                $(#[cfg(feature = $feature)] ($number, _) => crate::generated::$module::unlisted_in(context),)*
-                _ => None,
-            }
-        }
     };
     (@each $domains:tt $($function:ident $item:ident $type:ty,)*) => {
         $(columns!(@one $function $item $type, $domains);)*
     };
     (@one $function:ident $item:ident $type:ty, [$($number:literal $module:ident $feature:literal)*]) => {
         #[inline(always)]
-        pub(super) fn $function(domain: Domain) -> Option<&'static $type> {
+        pub(super) const fn $function(domain: Domain) -> Option<&'static $type> {
             match domain.number() {
                 $(#[cfg(feature = $feature)] $number => Some(&crate::generated::$module::$item),)*
                 _ => None,

@@ -3,6 +3,7 @@
 
 mod any;
 mod columns;
+mod contexts;
 #[cfg(feature = "custom")]
 mod custom;
 mod format;
@@ -297,43 +298,17 @@ impl Status {
 
     /// Returns the verdict for the code, its context and the facts, in constant time. An unlisted
     /// code gets its domain's fallback verdict.
-    // Always inlined, so that firmware that logs codes of one domain links only that domain's table.
+    // Always inlined, so that firmware links only the tables of the domains that a status can have.
     #[inline(always)]
     #[must_use]
     pub fn verdict(self) -> Verdict {
-        if self.details() == 0 && registered(self.table_domain()).is_none() {
-            classify(self.table_domain(), self.native())
-        } else {
-            self.verdict_with_details()
-        }
-    }
-
-    /// The general case of [`verdict`](Status::verdict), for a caller with its own fast path.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn verdict_with_details(self) -> Verdict {
         let verdict = match registered(self.table_domain()) {
             Some(table) => table.verdict_in(self.native(), self.context_number()),
-            None => self.builtin_verdict(),
+            None => contexts::builtin_verdict(self),
         };
         match self.facts() {
             Facts::NONE => verdict,
             facts => verdict.given(facts),
-        }
-    }
-
-    #[inline(always)]
-    fn builtin_verdict(self) -> Verdict {
-        let (domain, native, context) = (self.table_domain(), self.native(), self.context_number());
-        let variant = columns::variants(domain).and_then(|all| all.find(native, context));
-        if let Some((_, verdict)) = variant {
-            return verdict;
-        }
-        let base = classify(domain, native);
-        if base.is_unlisted() {
-            columns::unlisted_in(domain, context).unwrap_or(base)
-        } else {
-            base
         }
     }
 

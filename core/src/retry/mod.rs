@@ -61,6 +61,7 @@ mod budget;
 mod clock;
 #[cfg(any(feature = "std", feature = "embedded-hal-async"))]
 mod error;
+mod needs;
 mod operation;
 mod options;
 mod outcome;

@@ -228,29 +228,6 @@ impl Verdict {
             && operation.is_valid()
             && !self.is_ok()
     }
-
-    /// Computes the same result as `retries`. Branches on the verdict would be mispredicted.
-    #[inline]
-    const fn retries_without_branches(self, operation: Operation) -> bool {
-        let (advice, lost) = (self.advice().number(), self.lost().number());
-        let last_advice = match operation.retries_conflicts() {
-            true => Advice::REDO,
-            false => Advice::RECONNECT,
-        };
-        let is_retryable =
-            (advice >= Advice::RETRY_NOW.number()) & (advice <= last_advice.number());
-        let has_session = !self.lost().includes(Lost::SESSION) | operation.accepts_new_session();
-        let has_transaction = (lost != Lost::TRANSACTION.number())
-            | matches!(self.kind(), Kind::BUSY)
-            | operation.is_transaction();
-        let is_safe = match operation.is(Operation::WRITE) {
-            true => matches!(self.effect(), Effect::NOT_APPLIED),
-            false => !operation.is(Operation::SEVERAL_STEPS),
-        };
-        let resends = is_retryable & has_session & has_transaction & is_safe;
-        let continues = (advice == Advice::CONTINUE.number()) & operation.is_one_call();
-        (resends | continues) & !self.is_unlisted() & !self.is_ok() & operation.is_valid()
-    }
 }
 
 #[cfg(test)]

@@ -45,13 +45,14 @@ pub const fn from_node(rc: i32) -> Status {
 /// assert!(dqlite::from_failure(1, "I/O error").is(raft::IOERR)); // from a membership change
 /// assert!(dqlite::from_failure(10250, "not leader").is(dqlite::SQLITE_IOERR_NOT_LEADER));
 /// ```
-#[inline]
+// Always inlined, so that `verdict()` knows the domain.
+#[inline(always)]
 #[must_use]
 pub fn from_failure(number: i32, message: impl AsRef<[u8]>) -> Status {
-    match RULES.root(number) {
+    in_three_domains(match RULES.root(number) {
         Some(root) => from_message(number, root, message),
         None => from_number(number, false),
-    }
+    })
 }
 
 #[inline(never)]
@@ -68,6 +69,19 @@ fn from_message(number: i32, root: &Edge, message: impl AsRef<[u8]>) -> Status {
         Some(rule) => rule.status(Domain::RAFT),
         None => Status::from_code(sqlite::ERROR),
     }
+}
+
+/// Returns the same status, in a way that shows the compiler that it is dqlite's, SQLite's or
+/// raft's and has no facts. Firmware then links no other domain for `verdict()`.
+#[inline(always)]
+const fn in_three_domains(status: Status) -> Status {
+    let domain = match status.table_domain() {
+        _ if cfg!(target_pointer_width = "64") => return status,
+        DOMAIN => DOMAIN,
+        Domain::RAFT => Domain::RAFT,
+        _ => Domain::SQLITE,
+    };
+    Status::from_parts(domain, status.without_facts().details(), status.native())
 }
 
 /// Returns the status for a FAILURE whose message selects no row. `has_other_message` is whether
@@ -142,12 +156,16 @@ static SQLITE_SUCCESSES: LowNumbers = low_numbers!(|number| sqlite::classify(num
 /// assert!(dqlite::from_client(2, 5, locked).is(errno::NO_RESPONSE));
 /// assert!(dqlite::from_client(1, 0, None::<&str>).is(errno::NO_RESPONSE));
 /// ```
-#[inline]
+// Always inlined, so that `verdict()` knows the domain.
+#[inline(always)]
 #[must_use]
 pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>) -> Status {
     match (rv, i32::try_from(failure_code), message) {
         (0, ..) => Status::from_code(OK),
-        (RECEIVED_FAILURE, Ok(0), Some(message)) => from_cleared_number(message),
+        (RECEIVED_FAILURE, Ok(0), Some(message)) => match find_cleared_number(message) {
+            Some(rule) => rule.status(DOMAIN),
+            None => crate::no_response(),
+        },
         (RECEIVED_FAILURE, Ok(number), Some(message)) => from_failure(number, message),
         _ => crate::no_response(),
     }
@@ -155,11 +173,8 @@ pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>
 
 /// The caller clears the number before each request, so 0 is a response only with a known message.
 #[inline(never)]
-fn from_cleared_number(message: impl AsRef<[u8]>) -> Status {
-    match RULES.find(0, &message) {
-        Some(rule) => rule.status(DOMAIN),
-        None => crate::no_response(),
-    }
+fn find_cleared_number(message: impl AsRef<[u8]>) -> Option<Rule> {
+    RULES.find(0, &message)
 }
 
 /// Returns the code of a status whose number both dqlite's and SQLite's tables describe.

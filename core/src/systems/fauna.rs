@@ -14,11 +14,14 @@ use super::*;
 /// assert_eq!(status.verdict().effect(), Effect::MAYBE_APPLIED);
 /// assert!(fauna::from_error("no_such_code", 400).verdict().is_unlisted());
 /// ```
-#[inline]
+// Always inlined, so that `verdict()` knows the domain.
+#[inline(always)]
 #[must_use]
 pub fn from_error(code: impl AsRef<[u8]>, http_status: u16) -> Status {
-    let native = NAME_INDEX
-        .find(code.as_ref())
-        .map_or(0, |(_, row)| row.native);
-    Status::new(DOMAIN, native).with_http_status(http_status)
+    Status::new(DOMAIN, number(code.as_ref())).with_http_status(http_status)
+}
+
+#[inline]
+fn number(code: &[u8]) -> i32 {
+    NAME_INDEX.find(code).map_or(0, |(_, row)| row.native)
 }

@@ -1,6 +1,7 @@
 //! Converts Fluss client results to statuses.
 
 use super::*;
+use crate::table::Worded;
 
 /// Returns the status for an error number and message from pyfluss (`FlussError`) or libfluss
 /// (`Result`).
@@ -14,8 +15,20 @@ use super::*;
 /// let closed = fluss::from_client(-2, "Fluss writer closed: the writer is closed.");
 /// assert_eq!(closed.verdict().kind(), Kind::CLOSED);
 /// ```
-#[inline]
+// Always inlined, so that `verdict()` knows the domain.
+#[inline(always)]
 #[must_use]
 pub fn from_client(error_code: i32, message: impl AsRef<[u8]>) -> Status {
-    RULES.refine(Status::new(DOMAIN, error_code), &message)
+    static WORDED: Worded = Worded::new(&RULES);
+    let rule = if WORDED.may_contain(error_code) {
+        find(error_code, message)
+    } else {
+        None
+    };
+    Rule::apply(rule, Status::new(DOMAIN, error_code))
+}
+
+#[inline(never)]
+fn find(error_code: i32, message: impl AsRef<[u8]>) -> Option<&'static Rule> {
+    RULES.find_below(RULES.root(error_code)?, message.as_ref())
 }

@@ -1,7 +1,7 @@
 //! Converts JetStream's error responses to statuses.
 
 use super::*;
-use crate::table::parts::Edge;
+use crate::table::Worded;
 
 /// Returns the status for the `err_code`, `code` and `description` of a JetStream error. For the
 /// result of a nats.c call, use [`nats::from_client`](crate::codes::nats::from_client).
@@ -16,24 +16,26 @@ use crate::table::parts::Edge;
 /// assert!(full.is(jetstream::STREAM_STORE_FAILED));
 /// assert_eq!(full.verdict().kind(), Kind::QUOTA_EXCEEDED);
 /// ```
-#[inline]
+// Always inlined, so that `verdict()` knows the domain.
+#[inline(always)]
 #[must_use]
 pub fn from_error(err_code: i32, http_status: u16, description: impl AsRef<[u8]>) -> Status {
-    let status = Status::new(DOMAIN, err_code).with_http_status(http_status);
+    static WORDED: Worded = Worded::new(&RULES);
+    let rule = if WORDED.may_contain(err_code) || err_code == 0 {
+        find(err_code, description)
+    } else {
+        None
+    };
+    Rule::apply(rule, Status::new(DOMAIN, err_code).with_http_status(http_status))
+}
+
+#[inline(never)]
+fn find(err_code: i32, description: impl AsRef<[u8]>) -> Option<&'static Rule> {
     // A publish acknowledgement reports an error from Raft without its number.
     let number = if err_code == 0 {
         RAFT_GENERAL.native()
     } else {
         err_code
     };
-    match RULES.root(number) {
-        Some(root) => refine(status, root, description),
-        None => status,
-    }
-}
-
-#[inline(never)]
-fn refine(status: Status, root: &Edge, description: impl AsRef<[u8]>) -> Status {
-    let rule = RULES.find_below(root, description.as_ref());
-    rule.map_or(status, |rule| rule.status(DOMAIN))
+    RULES.find_below(RULES.root(number)?, description.as_ref())
 }

@@ -15,7 +15,8 @@ use crate::generated::jetstream;
 /// assert!(nats::from_client(1, 10071, "").is(jetstream::STREAM_WRONG_LAST_SEQUENCE));
 /// assert!(nats::from_client(34, 10076, "").is(nats::NO_RESPONDERS));
 /// ```
-#[inline]
+// Always inlined, so that `verdict()` knows the domain.
+#[inline(always)]
 #[must_use]
 pub fn from_client(status: i32, js_err_code: i32, message: impl AsRef<[u8]>) -> Status {
     match Code::new(DOMAIN, status) {
@@ -23,9 +24,14 @@ pub fn from_client(status: i32, js_err_code: i32, message: impl AsRef<[u8]>) -> 
             jetstream::from_error(js_err_code, 0, WithoutLocation(message))
         }
         // This status is also used for a response that cannot be parsed.
-        INVALID_ARG => RULES.refine(Status::new(DOMAIN, status), &WithoutLocation(message)),
+        INVALID_ARG => Rule::apply(find(status, message).as_ref(), Status::new(DOMAIN, status)),
         _ => Status::new(DOMAIN, status),
     }
+}
+
+#[inline(never)]
+fn find(status: i32, message: impl AsRef<[u8]>) -> Option<Rule> {
+    RULES.find(status, &WithoutLocation(message))
 }
 
 /// A message without the source location that nats.c prepends, such as `(js.c:535): `. The location

@@ -31,9 +31,22 @@ mod state {
 /// assert!(zookeeper::from_client(2, 0).is(errno::ENOENT));
 /// assert!(zookeeper::from_client(connected, -4).verdict().is_unlisted()); // swapped
 /// ```
-#[inline]
+// Always inlined, so that `verdict()` knows the domain.
+#[inline(always)]
 #[must_use]
 pub const fn from_client(rc: i32, state: i32) -> Status {
+    if rc <= 0 && state >= 0 {
+        Status::new(DOMAIN, rc)
+    } else {
+        from_unusual(rc, state)
+    }
+}
+
+/// Handles an errno value or a dead handle. Firmware inlines this, so that `verdict()` still knows
+/// the possible domains.
+#[cfg_attr(target_pointer_width = "64", cold)]
+#[cfg_attr(not(target_pointer_width = "64"), inline(always))]
+const fn from_unusual(rc: i32, state: i32) -> Status {
     // These codes only say that the handle is unusable. The state of a dead handle says why.
     let is_vague = matches!(
         Code::new(DOMAIN, rc),
@@ -47,7 +60,7 @@ pub const fn from_client(rc: i32, state: i32) -> Status {
     );
     let is_dead = matches!(state, state::EXPIRED_SESSION | state::AUTH_FAILED);
     if is_vague && is_dead {
-        from_state(state)
+        Status::new(DOMAIN, from_state(state).native())
     } else if rc <= 0 {
         Status::new(DOMAIN, rc)
     } else if state < 0 && !is_dead {

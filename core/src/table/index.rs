@@ -177,20 +177,20 @@ pub struct RowIndex {
 
 impl RowIndex {
     /// Returns the base row of a number.
-    pub(crate) fn base(&self, native: i32) -> Option<u16> {
+    pub(crate) const fn base(&self, native: i32) -> Option<u16> {
         let index = self.index;
-        let is_match = |slot: &usize| {
-            index
-                .sparse
-                .get(*slot)
-                .is_some_and(|entry| residue(*entry, native) >> 32 == 0)
+        let (rows, at) = match index.slot(native) {
+            Some(slot) if slot < index.sparse.len() && residue(index.sparse[slot], native) >> 32 == 0 => {
+                (self.sparse, slot)
+            }
+            _ if native & index.mask == native => (self.dense, index.dense_index(native)),
+            _ => return None,
         };
-        let row = match index.slot(native).filter(is_match) {
-            Some(slot) => self.sparse.get(slot),
-            None if native & index.mask == native => self.dense.get(index.dense_index(native)),
-            None => None,
-        };
-        row.copied().filter(|row| *row != NONE)
+        if at < rows.len() && rows[at] != NONE {
+            Some(rows[at])
+        } else {
+            None
+        }
     }
 
     /// Returns the variant of a number for a context if there is one, and otherwise its base row.

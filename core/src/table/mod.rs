@@ -20,6 +20,8 @@ use crate::domain::Domain;
 use crate::verdict::Verdict;
 use data::RowDecl;
 pub(crate) use index::UNKNOWN;
+#[cfg(any(feature = "fluss", feature = "nats"))]
+pub(crate) use rules::Worded;
 
 /// The items that generated code refers to.
 pub mod parts {

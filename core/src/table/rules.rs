@@ -97,10 +97,48 @@ impl Rule {
         }
     }
 
+    /// Returns the status that a rule selects, with the facts of `status`, or else `status`.
+    ///
+    /// The status is built once, after the choice. Otherwise the compiler would choose between two
+    /// whole statuses, and no longer know the domain.
+    #[inline(always)]
+    pub(crate) const fn apply(rule: Option<&Rule>, status: Status) -> Status {
+        let (native, context) = match rule {
+            Some(rule) => (rule.native, rule.context),
+            None => (status.native(), status.details() as u8),
+        };
+        Status::from_parts(status.table_domain(), context as u32, native).with_facts(status.facts())
+    }
+
     /// Returns the status that the rule selects.
+    #[allow(dead_code)] // depends on the enabled systems
     #[inline(always)]
     pub(crate) const fn status(self, domain: Domain) -> Status {
         Status::from_parts(domain, self.context as u32, self.native)
+    }
+}
+
+/// The low bytes of the numbers that have rules. The set spares most other numbers a hash lookup.
+#[cfg(any(feature = "fluss", feature = "nats"))]
+pub(crate) struct Worded([u32; 8]);
+
+#[cfg(any(feature = "fluss", feature = "nats"))]
+impl Worded {
+    pub(crate) const fn new(rules: &Rules) -> Worded {
+        let (mut set, mut i) = ([0; 8], 0);
+        while i < rules.rules.len() {
+            let byte = rules.rules[i].native as u8 as usize;
+            set[byte / 32] |= 1 << (byte % 32);
+            i += 1;
+        }
+        Worded(set)
+    }
+
+    /// Returns `false` only if the number has no rules.
+    #[inline(always)]
+    pub(crate) const fn may_contain(&self, number: i32) -> bool {
+        let byte = number as u8 as usize;
+        self.0[byte / 32] >> (byte % 32) & 1 != 0
     }
 }
 
@@ -138,12 +176,7 @@ impl Rules {
     /// Returns the status that a message selects, with the facts of `status`, or else `status`.
     #[inline(always)]
     pub(crate) fn refine(&self, status: Status, text: &impl AsRef<[u8]>) -> Status {
-        match self.find(status.native(), text) {
-            Some(rule) => rule
-                .status(status.table_domain())
-                .with_facts(status.facts()),
-            None => status,
-        }
+        Rule::apply(self.find(status.native(), text).as_ref(), status)
     }
 
     /// Returns the root of a number's tree, if it has any rules. An adapter that calls this itself

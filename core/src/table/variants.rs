@@ -46,14 +46,34 @@ impl Variants {
         slots: &[],
     };
 
+    /// Returns the highest byte that stores the context of a variant, or 0 if there is no variant.
+    #[allow(dead_code)] // unused if no system is enabled
+    pub(crate) const fn last_context(&self) -> u8 {
+        let (mut last, mut i) = (0, 0);
+        while i < self.slots.len() {
+            let byte = crate::status::context_byte(self.slots[i].context);
+            last = if byte > last { byte } else { last };
+            i += 1;
+        }
+        last
+    }
+
+    /// Returns the verdict of the variant for a status. In firmware, all domains share this code.
+    #[cfg_attr(target_pointer_width = "64", inline(always))]
+    #[cfg_attr(not(target_pointer_width = "64"), inline(never))]
+    pub(crate) fn verdict(&self, status: crate::Status) -> Option<Verdict> {
+        Some(self.find(status.native(), status.context_number())?.1)
+    }
+
     /// Returns the slot and the verdict of the variant with exactly this number and context.
     #[inline]
     pub(crate) const fn find(&self, native: i32, context: u16) -> Option<(usize, Verdict)> {
         let slot = self.perfect.slot(Variant::key(native, context));
-        if slot >= self.slots.len() {
+        let Some(last) = self.slots.len().checked_sub(1) else {
             return None;
-        }
-        let variant = self.slots[slot];
+        };
+        // Clamping avoids a branch that would be mispredicted.
+        let variant = self.slots[if slot < last { slot } else { last }];
         if context != 0 && variant.context == context && variant.native == native {
             Some((slot, Verdict::from_bits(variant.verdict)))
         } else {

@@ -232,7 +232,11 @@ const WITHOUT_TEXT: u64 = 100;
 const WITH_SECOND_LOOKUP: u64 = 130;
 /// The limit if the code needs its message, which has up to [`MESSAGE_LEN`] bytes.
 const WITH_TEXT: u64 = 600;
+/// The limit if the code is found by its name, as Fauna's are.
+const WITH_NAME: u64 = 300;
 const MESSAGE_LEN: usize = 80;
+/// How many instructions the vendored source may take, as a percentage of the library's.
+const VENDORED_PERCENT: u64 = 150;
 /// The limit for an errno value and its verdict on a Cortex-M3.
 const ERRNO_ON_A_BOARD: u64 = 60;
 
@@ -322,6 +326,11 @@ fn adapters_stay_within_their_limits() {
     );
     let flags = ["-std=c11", "-O2", "-Wl,-z,now"];
     let program = compile(&out, &source, "a", "gcc", &flags, &archive());
+    let systems = "dqlite errno fauna fluss nats sqlstate zookeeper --names";
+    let mut gcc = Command::new("gcc");
+    let copy = out.join("copy");
+    gcc.args(flags).arg(&source).arg("-o").arg(&copy);
+    run(gcc.args(vendored(&vendor(&out, systems))));
 
     let unique = "UNIQUE constraint failed: orders.customer_id, orders.external_reference";
     let mut groups: Vec<(String, Vec<String>, u64)> = [
@@ -355,16 +364,35 @@ fn adapters_stay_within_their_limits() {
             (format!("{adapter}, near misses"), misses, miss_limit),
         ]);
     }
+    let zookeeper = calls_without_text("zookeeper", "zookeeper");
+    groups.push(("zookeeper, every code".to_owned(), zookeeper, WITHOUT_TEXT));
+    let rows = definition("fauna").rows.iter();
+    let fauna = rows.map(|row| call("fauna", row.status.into(), row.name));
+    groups.push(("fauna, every code".to_owned(), fauna.collect(), WITH_NAME));
 
-    let mut table =
-        String::from("| adapter and verdict | worst case | limit |\n| --- | --- | --- |\n");
+    let lines: Vec<_> = groups.iter().flat_map(|group| group.1.clone()).collect();
+    let [library, copy] = [program, copy].map(|program| adapter_costs(&program, &lines));
+    let mut results = library.into_iter().zip(copy);
+    let mut table = "| adapter and verdict | mean | worst case | limit | vendored, mean | vendored, worst case |\n\
+                     | --- | --- | --- | --- | --- | --- |\n"
+        .to_owned();
     let mut too_slow = Vec::new();
     for (label, lines, limit) in groups {
-        let results = adapter_costs(&program, &lines).into_iter().zip(&lines);
-        let worst = results.max().expect("a group has calls");
-        let cost = worst.0.0;
-        table += &format!("| {label} | {cost} | {limit} |\n");
-        too_slow.extend((cost > limit).then(|| format!("{worst:?}")));
+        let mut costs = [Vec::new(), Vec::new()];
+        for (line, (library, copy)) in lines.iter().zip(&mut results) {
+            assert_eq!(library.1, copy.1, "{line}");
+            too_slow.extend((library.0 > limit).then(|| format!("{line}: {}", library.0)));
+            costs[0].push(library.0);
+            costs[1].push(copy.0);
+        }
+        let [[mean, worst], [copy_mean, copy_worst]] = costs.map(|costs| {
+            let worst = *costs.iter().max().expect("a group has calls");
+            [costs.iter().sum::<u64>() / costs.len() as u64, worst]
+        });
+        table += &format!("| {label} | {mean} | {worst} | {limit} | {copy_mean} | {copy_worst} |\n");
+        if 100 * copy_mean > VENDORED_PERCENT * mean || 100 * copy_worst > VENDORED_PERCENT * worst {
+            too_slow.push(format!("{label}, vendored"));
+        }
     }
     assert!(too_slow.is_empty(), "{too_slow:#?}\n{table}");
     check_table("adapters", &table);

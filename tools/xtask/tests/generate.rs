@@ -168,3 +168,24 @@ fn a_caveat_that_contradicts_not_applied_is_rejected() {
     let places = report.lines().filter_map(|line| line.split(": ").next());
     assert_eq!(places.collect::<Vec<_>>(), expected, "{report}");
 }
+
+#[test]
+fn a_new_row_changes_few_lines_of_the_combined_table() {
+    const MAX_NEW_LINES: usize = 80;
+    let codes = |rows: &str| format!("domain,domain_number,native,name,kind,message\n{rows}");
+    let generate = |name: &str, rows: &str| {
+        let directory = copy_of_data(name);
+        let (codes, settings) = (codes(rows), documented("toml"));
+        add_valve(&directory, &[("codes.csv", &codes), ("system.toml", &settings)]);
+        xtask::generate(&directory).ok().unwrap().write(&directory).unwrap();
+        fs::read_to_string(directory.join("core/src/generated/all.rs")).unwrap()
+    };
+    // The last row doubles the region of a large domain, which moves the smaller ones.
+    let row = |native| format!("valve,60,{native},E{native},corrupt,it is broken; replace it\n");
+    let rows: String = (0..256).map(row).collect();
+    let before = generate("rows-before", &rows);
+    let after = generate("rows-after", &(rows + &row(256)));
+    let old: std::collections::HashSet<_> = before.lines().collect();
+    let new = after.lines().filter(|line| !old.contains(line)).count();
+    assert!((1..=MAX_NEW_LINES).contains(&new), "{new} lines changed");
+}

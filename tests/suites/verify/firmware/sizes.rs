@@ -299,6 +299,36 @@ fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
     assert!(program("messages").flash_contains(message));
 }
 
+/// Every system is enabled, so only the optimizer keeps the other tables out. That is fragile: one
+/// call that is no longer inlined hides the domain, and then all tables are linked.
+#[test]
+fn an_adapter_links_only_the_tables_that_it_can_return() {
+    let adapters: [(&str, &[&str], u64); 5] = [
+        ("dqlite", &["dqlite", "errno", "raft", "sqlite"], 99_000),
+        ("nats", &["jetstream", "nats"], 99_000),
+        ("zookeeper", &["errno", "zookeeper"], 99_000),
+        ("fluss", &["fluss"], 99_000),
+        ("fauna", &["fauna"], 99_000),
+    ];
+    for board in &BOARDS {
+        let program = |name: &str| Elf::read(&board.build().join(format!("size-{name}")));
+        for (adapter, domains, limit) in adapters {
+            let elf = program(&format!("adapter-{adapter}"));
+            let names = derrno::Domain::ALL.iter().map(|domain| domain.name());
+            // A mangled symbol has the length of each part of its path before that part.
+            let mut linked = Vec::from_iter(names.filter(|name| {
+                let module = format!("9generated{}{name}", name.len());
+                elf.symbols().any(|symbol| symbol.contains(&module))
+            }));
+            linked.sort_unstable();
+            let bytes = elf.flash_bytes() - program("nothing").flash_bytes();
+            println!("{adapter}, {}: {bytes} bytes", board.target);
+            assert_eq!(linked, domains, "{adapter}, {}", board.target);
+            assert!(bytes <= limit, "{adapter}, {}: {bytes} bytes", board.target);
+        }
+    }
+}
+
 #[test]
 fn the_names_of_a_custom_enum_are_in_the_elf_file_and_not_in_flash() {
     for board in &BOARDS {

@@ -52,9 +52,9 @@ fn resolve_row(row: &mut RowDecl, reviews: &[Review]) -> Result<(), &'static str
 /// Returns whether a write that was sent is `not_applied`, at once or after facts are stated.
 fn can_be_not_applied(row: &RowDecl) -> bool {
     match row.verdict.effect() {
-        Effect::NotApplied => true,
+        Effect::NOT_APPLIED => true,
         // There is a fact to clear each known reason.
-        Effect::MaybeApplied => !row.verdict.doubt().contains(Doubt::UNKNOWN),
+        Effect::MAYBE_APPLIED => !row.verdict.doubt().contains(Doubt::UNKNOWN),
         _ => false,
     }
 }

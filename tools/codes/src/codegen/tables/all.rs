@@ -1,9 +1,9 @@
 //! Builds the combined table of all domains, as described in `core/src/lookup/any.rs`.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use derrno::internal::table::{DELEGATE, NONE, Region};
+use derrno::internal::table::{DELEGATE, Region};
 
 use super::index::Entry;
 
@@ -22,8 +22,8 @@ pub struct All {
     /// Each slot holds a number and its verdict, XORed with the domain's unlisted verdict. An empty
     /// slot holds 0.
     pub codes: Vec<(i32, u32)>,
-    /// The row in each slot.
-    pub rows: Vec<u16>,
+    /// The domain and the number of each code that has a slot, in order.
+    pub numbers: BTreeSet<(u8, i32)>,
     /// The region of each domain, indexed by domain number.
     pub domains: Vec<Region>,
 }
@@ -40,8 +40,8 @@ impl All {
 /// gaps.
 pub(super) fn all(mut parts: Vec<Part>) -> All {
     parts.sort_by_key(|part| Reverse(part.codes.len()));
-    let (mut codes, mut rows, mut regions) =
-        (Vec::new(), Vec::new(), BTreeMap::<u16, Region>::new());
+    let (mut codes, mut numbers, mut regions) =
+        (Vec::new(), BTreeSet::new(), BTreeMap::<u16, Region>::new());
     for part in parts {
         let mut region = region(&part.codes);
         let mut slots = BTreeMap::new();
@@ -71,17 +71,16 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
         // An unlisted number can map to any slot of the region.
         let len = codes.len().max((region.first + region.mask) as usize + 1);
         codes.resize(len, (0, 0));
-        rows.resize(len, NONE);
         for (native, entry) in slots.into_values() {
             let slot = region.slot(*native);
             codes[slot] = (*native, entry.verdict ^ region.unlisted);
-            rows[slot] = entry.row.unwrap_or(NONE);
+            numbers.insert((part.domain as u8, *native));
         }
         regions.insert(part.domain, region);
     }
     All {
         codes,
-        rows,
+        numbers,
         domains: regions.into_values().collect(),
     }
 }

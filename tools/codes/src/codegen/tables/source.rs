@@ -144,7 +144,7 @@ fn variants(domain: &Definition) -> String {
             slots().map(|slot| slot.map_or(NONE, |(i, _)| i as u16)),
         )
         + &format!(
-            "pub(crate) static VARIANTS: Variants = Variants {{\n    slots: &VARIANT_SLOTS,\n    perfect: {},\n}};\n",
+            "pub(crate) const VARIANTS: Variants = Variants {{\n    slots: &VARIANT_SLOTS,\n    perfect: {},\n}};\n",
             perfect(&hash, "VARIANT_DISPLACEMENTS")
         )
 }
@@ -153,7 +153,7 @@ fn variants(domain: &Definition) -> String {
 fn rules(domain: &Definition) -> Result<String, String> {
     let tree = super::rules::tree(domain)?;
     if tree.rules.is_empty() {
-        return Ok("pub(crate) static RULES: Rules = Rules::EMPTY;\n".to_owned());
+        return Ok("pub(crate) const RULES: Rules = Rules::EMPTY;\n".to_owned());
     }
     let keys: Vec<u64> = tree
         .edges
@@ -196,7 +196,7 @@ fn rules(domain: &Definition) -> Result<String, String> {
         + &array("static WORDED_ROWS", "Rule", rules)
         + &format!(
             "static WORDINGS: [u8; {start}] = *b\"\\\n{wordings}\";\n\
-             pub(crate) static RULES: Rules = Rules {{\n    \
+             pub(crate) const RULES: Rules = Rules {{\n    \
              ignores_number: {}, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,\n    \
              perfect: {},\n}};\n",
             domain.text_identifies_code,
@@ -336,7 +336,7 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
         format!("Some(&super::{}::TABLE)", classes.name)
     });
     text + &format!(
-        "pub(crate) static NAME_INDEX: NameIndex = NameIndex {{\n    \
+        "pub(crate) const NAME_INDEX: NameIndex = NameIndex {{\n    \
              halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,\n    \
              perfect: {},\n}};\n\
          \n/// Names, messages and attributes of these codes.\n#[doc(hidden)]\npub static TABLE: Table = Table::new(Data {{\n    \
@@ -550,19 +550,19 @@ pub fn combined_source(domains: &[Definition]) -> String {
             "Region {{ factor: {factor:#x}, mask: {mask}, first: {first}, unlisted: {unlisted:#x} }}"
         )
     };
-    let code = |(native, word): &(i32, u32)| format!("({native}, {word:#x})");
-    "use crate::table::parts::Region;\n\n".to_owned()
-        + &array(
-            "pub(crate) static CODES",
-            "(i32, u32)",
-            all.codes.iter().map(code),
-        )
-        + &array("pub(crate) static ROWS", "u16", &all.rows)
-        + &array(
-            "pub(crate) static DOMAINS",
-            "Region",
-            all.domains.iter().map(region),
-        )
+    // One new row can move most regions, so the slots themselves are filled at compile time.
+    let numbers = Vec::from_iter(&all.numbers);
+    let runs = numbers.chunk_by(|a, b| (a.0, a.1.wrapping_add(1)) == **b);
+    let run = |run: &[&(u8, i32)]| format!("    ({}, {}, {}),\n", run[0].0, run[0].1, run[run.len() - 1].1);
+    format!(
+        "use crate::table::parts::Region;\n\n\
+         /// The number of slots.\npub(crate) const LEN: usize = {};\n\n\
+         /// The codes that have a slot: a domain, and the first and last of consecutive numbers.\n\
+         pub(crate) const RUNS: &[(u8, i32, i32)] = &[\n{}];\n\n\
+         // This is a constant so that the region of a constant domain is known in other crates.\n",
+        all.codes.len(),
+        runs.map(run).collect::<String>()
+    ) + &array("pub(crate) const DOMAINS", "Region", all.domains.iter().map(region))
         + &delegated(domains, &all)
 }
 

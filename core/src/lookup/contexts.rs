@@ -1,0 +1,118 @@
+//! Classifies a code together with its context.
+//!
+//! The result is the variant for the context if there is one, and otherwise the base row. An
+//! unlisted number can have a fallback verdict that depends on the context.
+//!
+//! Callers inline these functions, so that the compiler can use what it knows about the domain.
+//! After an adapter, the domain is a constant or one of a few. A 64-bit target uses that for speed,
+//! and firmware uses it to link only those domains' tables.
+
+use super::classify;
+use crate::domain::{Domain, domains};
+use crate::status::Status;
+use crate::table::parts::Variants;
+use crate::verdict::Verdict;
+
+/// Returns the verdict of a status in a built-in domain, without applying its facts.
+#[inline(always)]
+pub(super) fn builtin_verdict(status: Status) -> Verdict {
+    #[cfg(target_pointer_width = "64")]
+    return in_any_domain(status);
+    #[cfg(not(target_pointer_width = "64"))]
+    function_for(status.table_domain())(status)
+}
+
+#[inline(always)]
+fn in_any_domain(status: Status) -> Verdict {
+    let (domain, native) = (status.table_domain(), status.native());
+    let byte = status.details() as u8;
+    // Most HTTP statuses have no variant, and the comparison spares them a second lookup.
+    if byte != 0 && byte <= last_context(domain) {
+        if let Some(verdict) = variants(domain).verdict(status) {
+            return verdict;
+        }
+    }
+    let base = classify(domain, native);
+    if byte != 0 && base.is_unlisted() {
+        unlisted_in(domain, status.context_number()).unwrap_or(base)
+    } else {
+        base
+    }
+}
+
+macro_rules! contexts {
+    ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
+        #[inline(always)]
+        fn variants(domain: Domain) -> &'static Variants {
+            match domain.number() {
+                $(#[cfg(feature = $feature)] $number => &crate::generated::$module::VARIANTS,)*
+                _ => &Variants::EMPTY,
+            }
+        }
+
+        /// Returns the highest byte that stores the context of one of a domain's variants.
+        #[inline(always)]
+        fn last_context(domain: Domain) -> u8 {
+            match domain.number() {
+                $(#[cfg(feature = $feature)] $number => const { crate::generated::$module::VARIANTS.last_context() },)*
+                _ => 0,
+            }
+        }
+
+        /// Returns the verdict for a domain's unlisted numbers, if the context defines one.
+        #[inline(always)]
+        fn unlisted_in(domain: Domain, context: u16) -> Option<Verdict> {
+            match (domain.number(), context) {
+                $(#[cfg(feature = $feature)] ($number, _) => crate::generated::$module::unlisted_in(context),)*
+                _ => None,
+            }
+        }
+
+        /// Returns [`in_any_domain`] specialized for one domain.
+        ///
+        /// The `match` comes before any other branch, so the compiler can remove the arms that an
+        /// adapter rules out. If the domain is unknown, it becomes a table and adds little code.
+        #[cfg(any(test, not(target_pointer_width = "64")))]
+        #[inline(always)]
+        fn function_for(domain: Domain) -> fn(Status) -> Verdict {
+            match domain.number() {
+                $(#[cfg(feature = $feature)] $number => in_domain::<$number>,)*
+                // `Status::OK` and `no_response()` have verdicts even without that table.
+                #[cfg(not(feature = "errno"))]
+                ERRNO => in_domain::<ERRNO>,
+                _ => |_| crate::table::UNKNOWN,
+            }
+        }
+    };
+}
+
+domains! { contexts }
+
+#[cfg(all(not(feature = "errno"), any(test, not(target_pointer_width = "64"))))]
+const ERRNO: u8 = Domain::ERRNO.number();
+
+#[cfg(any(test, not(target_pointer_width = "64")))]
+#[inline]
+fn in_domain<const NUMBER: u8>(status: Status) -> Verdict {
+    in_any_domain(Status::from_parts(Domain::new(NUMBER), status.details(), status.native()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn firmware_and_hosts_find_the_row_of_every_status() {
+        let tables = (0..=u8::MAX).filter_map(|number| Domain::new(number).table());
+        for table in tables {
+            for native in table.rows().map(|row| row.native()).chain([i32::MIN]) {
+                for byte in 0..=u8::MAX {
+                    let status = Status::from_parts(table.domain(), byte.into(), native);
+                    let verdict = in_any_domain(status);
+                    assert_eq!(function_for(table.domain())(status), verdict, "{status}");
+                    assert_eq!(table.verdict_in(native, status.context_number()), verdict, "{status}");
+                }
+            }
+        }
+    }
+}

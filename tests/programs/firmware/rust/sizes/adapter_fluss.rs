@@ -1,0 +1,11 @@
+//! Decides whether to retry after an error from the `fluss` adapter, with every system enabled.
+#![no_std]
+#![no_main]
+use core::hint::black_box as opaque;
+use derrno::Operation;
+use derrno::codes::fluss;
+derrno_firmware::measured!(|number| {
+    let text: &[u8] = opaque(b"");
+    let status = fluss::from_client(number, text);
+    status.verdict().may_retry(Operation::WRITE).into()
+});
