@@ -16,6 +16,7 @@
 #define DERRNO_HPP
 
 #include <derrno.h>
+// vendor: if split
 // The errno system is optional. The indentation keeps it from counting as a dependency.
 #if !defined DERRNO_VENDORED || defined DERRNO_VENDORED_ERRNO
 #  ifndef __has_include
@@ -24,6 +25,7 @@
 #    include <derrno/errno.h>
 #  endif
 #endif
+// vendor: end
 
 #include <atomic>
 #include <stdexcept>

@@ -382,7 +382,8 @@ const doubtMask, doubtShift = 0xf000000, 24
 //
 //   - SentOnce: no client or proxy resent the request or answered it. Clears DoubtEarlierCopy.
 //   - SingleStep: the request is one command, not a script or batch. Clears DoubtEarlierStep.
-//   - Unreplicated: a single server holds the only copy of the data. Clears DoubtOtherReplica.
+//   - Unreplicated: only one server and one stream can receive the request. Clears
+//     DoubtOtherReplica.
 //   - BeforeCommit: the request is part of a transaction that stays open. Clears DoubtCommit.
 //   - Resent: the request may have been sent before. Adds DoubtEarlierCopy.
 //   - SeveralSteps: the request's steps are not rolled back together. Adds DoubtEarlierStep.

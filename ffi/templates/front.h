@@ -35,6 +35,6 @@
 //   library sets those fields to zero.
 // - The values of constants never change. A minor release may correct a verdict; CHANGELOG.md lists
 //   such changes.
+// vendor: end
 #ifndef DERRNO_H
 #define DERRNO_H
-// vendor: end

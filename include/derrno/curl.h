@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_CURL_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_CURL)
 #error "curl is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 #include <derrno/errno.h>
 #include <derrno/http.h>
 

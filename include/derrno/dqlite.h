@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_DQLITE_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_DQLITE)
 #error "dqlite is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 #include <derrno/errno.h>
 
 #define DERRNO_DOMAIN_DQLITE 2
@@ -41,6 +43,8 @@
 #define DERRNO_DQLITE_PROTO 1001
 #define DERRNO_DQLITE_NOTFOUND 1002
 #define DERRNO_DQLITE_PARSE 1005
+// Known exception: dqlite 1.18.2 can return this error after storing the write if anything, even a
+// newline, follows the last semicolon; remove the trailing text or upgrade dqlite.
 #define DERRNO_DQLITE_SQLITE_IOERR_NOT_LEADER 10250
 #define DERRNO_DQLITE_SQLITE_IOERR_LEADERSHIP_LOST 10506
 
@@ -158,6 +162,8 @@
 #define DERRNO_SQLITE_IOERR_IN_PAGE 8714
 #define DERRNO_SQLITE_IOERR_BADKEY 8970
 #define DERRNO_SQLITE_IOERR_CODEC 9226
+// Known exception: dqlite 1.18.2 can return this error after storing the write if anything, even a
+// newline, follows the last semicolon; remove the trailing text or upgrade dqlite.
 #define DERRNO_SQLITE_IOERR_NOT_LEADER 10250
 #define DERRNO_SQLITE_IOERR_LEADERSHIP_LOST 10506
 
@@ -215,7 +221,7 @@ static inline derrno_verdict derrno_sqlite_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
         0x8000a801u, 0x0003a602u, 0x0003a825u, 0x00039709u, 0x00236511u, 0x00235210u, 0x00235210u,
         0x0027a221u, 0x0003970eu, 0x0023281eu, 0x0024a822u, 0x0004e823u, 0x0003560bu, 0x0824a221u,
-        0x00049722u, 0x00035210u, 0x0003a801u, 0x00135315u, 0x0003a604u, 0x00035606u, 0x0003a602u,
+        0x0004a722u, 0x00035210u, 0x0003a801u, 0x00135315u, 0x0003a604u, 0x00035606u, 0x0003a602u,
         0x00039805u, 0x00079604u, 0x00039709u, 0x0003a801u, 0x00039603u, 0x0004d823u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,

@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_ERRNO_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_ERRNO)
 #error "errno is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 
 #define DERRNO_DOMAIN_ERRNO 17
 #define DERRNO_DOMAIN_GAI 18
@@ -430,6 +432,7 @@ static inline int32_t derrno_errno_translate_(uint32_t error) {
 #else
     // Compilers turn each of these dense switch statements into a table.
 #ifdef _WIN32
+// vendor: if winsock
     switch (error) { // WSAGetLastError()
     case 6: return DERRNO_ERRNO_EBADF;
     case 8: return DERRNO_ERRNO_ENOMEM;
@@ -528,6 +531,9 @@ static inline int32_t derrno_errno_translate_(uint32_t error) {
     case 11031: return DERRNO_ERRNO_WSA_QOS_RESERVED_PETYPE;
     default: break;
     }
+// vendor: else
+// vendor: add #error "Winsock's codes are not vendored; add --port=windows"
+// vendor: end
 #endif
     switch (error) {
 #if defined(EPERM)

@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_FAUNA_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_FAUNA)
 #error "fauna is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 
 #define DERRNO_DOMAIN_FAUNA 10
 #define DERRNO_DOMAIN_FAUNA_DRIVER 15

@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_FLUSS_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_FLUSS)
 #error "fluss is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 
 #define DERRNO_DOMAIN_FLUSS 1
 #define DERRNO_DOMAIN_FLUSS_JAVA 16
@@ -103,12 +105,12 @@
 static inline derrno_verdict derrno_fluss_classify(int32_t native) {
     static const derrno_verdict dense[77] = {
         0x0001a801u, 0x0003a825u, 0x00000000u, 0x0032631bu, 0x0103a707u, 0x0003a223u, 0x0003560bu,
-        0x0003960du, 0x0103660cu, 0x0103660bu, 0x0003560cu, 0x0103630bu, 0x0004a322u, 0x0004a222u,
+        0x0003960du, 0x0003660cu, 0x0103660bu, 0x0003560cu, 0x0103630bu, 0x0004a322u, 0x0004a222u,
         0x00056316u, 0x00039604u, 0x0103a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
         0x00035603u, 0x00039602u, 0x0003630bu, 0x0005650fu, 0x0005a812u, 0x0005a312u, 0x0003621du,
         0x0004a322u, 0x00055511u, 0x0005b219u, 0x0105a219u, 0x00039708u, 0x0043a413u, 0x00033013u,
         0x0043a414u, 0x00039602u, 0x00039602u, 0x0003560bu, 0x00039602u, 0x00039603u, 0x00039602u,
-        0x00039707u, 0x0003560bu, 0x0103660cu, 0x00039602u, 0x01056317u, 0x00039720u, 0x0103a708u,
+        0x00039707u, 0x0003560bu, 0x0003660cu, 0x00039602u, 0x01056317u, 0x00039720u, 0x0103a708u,
         0x00039707u, 0x0103a709u, 0x00039720u, 0x00059812u, 0x00035208u, 0x00039702u, 0x0003560bu,
         0x0003560cu, 0x0005a60du, 0x00039602u, 0x0103a707u, 0x0003560bu, 0x0003560cu, 0x0003560bu,
         0x0005a60du, 0x0005960du, 0x00039602u, 0x00039602u, 0x00055316u, 0x00139514u, 0x00139514u,
@@ -127,12 +129,12 @@ static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
         0x00036315u, 0x0003a603u, 0x00039602u, 0x00035315u, 0x00049822u, 0x0004a822u, 0x00049803u,
         0x0004560bu, 0x0004a822u, 0x0003621au, 0x0003960du, 0x00039621u, 0x00016315u, 0x0005521au,
         0x00039805u, 0x0001181eu, 0x0003a825u, 0x0032631bu, 0x0103a707u, 0x0003a223u, 0x0003560bu,
-        0x0003960du, 0x0103660cu, 0x0103660bu, 0x0003560cu, 0x0103630bu, 0x0004a322u, 0x0004a222u,
+        0x0003960du, 0x0003660cu, 0x0103660bu, 0x0003560cu, 0x0103630bu, 0x0004a322u, 0x0004a222u,
         0x00056316u, 0x00039604u, 0x0103a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
         0x00035603u, 0x00039602u, 0x0003630bu, 0x0005650fu, 0x0005a812u, 0x0005a312u, 0x0003621du,
         0x0004a322u, 0x00055511u, 0x0005b219u, 0x0105a219u, 0x00039708u, 0x0043a413u, 0x00033013u,
         0x0043a414u, 0x00039602u, 0x00039602u, 0x0003560bu, 0x00039602u, 0x00039603u, 0x00039602u,
-        0x00039707u, 0x0003560bu, 0x0103660cu, 0x00039602u, 0x01056317u, 0x00039720u, 0x0103a708u,
+        0x00039707u, 0x0003560bu, 0x0003660cu, 0x00039602u, 0x01056317u, 0x00039720u, 0x0103a708u,
         0x00039707u, 0x0103a709u, 0x00039720u, 0x00059812u, 0x00035208u, 0x00039702u, 0x0003560bu,
         0x0003560cu, 0x0005a60du, 0x00039602u, 0x0103a707u, 0x0003560bu, 0x0003560cu, 0x0003560bu,
         0x0005a60du, 0x0005960du, 0x00039602u, 0x00039602u, 0x00055316u, 0x00139514u, 0x00139514u,
@@ -145,15 +147,19 @@ static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
 // END lookup
 
 // For derrno_decode_fluss(): a complete frame, including its length prefix.
+// vendor: omit
 #define DERRNO_FLUSS_PART_FRAME 0
 
 // For derrno_decode_fluss(): the protobuf message of an item whose code is field 1.
+// vendor: omit
 #define DERRNO_FLUSS_PART_ITEM_1 1
 
 // For derrno_decode_fluss(): the protobuf message of an item whose code is field 2.
+// vendor: omit
 #define DERRNO_FLUSS_PART_ITEM_2 2
 
 // For derrno_decode_fluss(): the protobuf message of an item whose code is field 3.
+// vendor: omit
 #define DERRNO_FLUSS_PART_ITEM_3 3
 
 #ifdef __cplusplus

@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_HTTP_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_HTTP)
 #error "http is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 
 #define DERRNO_DOMAIN_HTTP 20
 

@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_LWIP_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_LWIP)
 #error "lwip is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 
 #define DERRNO_DOMAIN_LWIP 32
 

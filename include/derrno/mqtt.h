@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_MQTT_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_MQTT)
 #error "mqtt is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 
 #define DERRNO_DOMAIN_MQTT 29
 #define DERRNO_DOMAIN_MOSQUITTO 30

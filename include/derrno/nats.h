@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_NATS_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_NATS)
 #error "nats is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 
 #define DERRNO_DOMAIN_NATS 5
 #define DERRNO_DOMAIN_JETSTREAM 6
@@ -323,7 +325,7 @@ static inline derrno_verdict derrno_nats_classify(int32_t native) {
 // Returns the verdict for a number in the jetstream domain, using an inline lookup.
 static inline derrno_verdict derrno_jetstream_classify(int32_t native) {
     static const derrno_verdict dense[228] = {
-        0x0403a720u, 0x0403a602u, 0x0005521au, 0x0405a721u, 0x00039707u, 0x00056315u, 0x00056317u,
+        0x0003a720u, 0x0403a602u, 0x0005521au, 0x0405a721u, 0x00039707u, 0x00056315u, 0x00056317u,
         0x00056316u, 0x00039707u, 0x00039602u, 0x0003a825u, 0x0403660cu, 0x0403660bu, 0x00039602u,
         0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x0403a602u,
         0x0404a221u, 0x00039602u, 0x0403a602u, 0x0403a720u, 0x0403a720u, 0x0604a720u, 0x0003b825u,
@@ -472,12 +474,15 @@ static inline derrno_verdict derrno_nats_micro_classify(int32_t native) {
 // END lookup
 
 // For derrno_decode_nats(): a control line, such as "-ERR ...".
+// vendor: omit
 #define DERRNO_NATS_PART_LINE 0
 
 // For derrno_decode_nats(): the header block of a message.
+// vendor: omit
 #define DERRNO_NATS_PART_HEADERS 1
 
 // For derrno_decode_nats(): the JSON body of a JetStream reply or acknowledgement.
+// vendor: omit
 #define DERRNO_NATS_PART_JETSTREAM 2
 
 #ifdef __cplusplus

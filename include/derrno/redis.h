@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_REDIS_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_REDIS)
 #error "redis is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 #include <derrno/errno.h>
 
 #define DERRNO_DOMAIN_REDIS 37

@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_TLS_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_TLS)
 #error "tls is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 
 #define DERRNO_DOMAIN_TLS_ALERT 21
 #define DERRNO_DOMAIN_X509 28
@@ -189,7 +191,7 @@ static inline derrno_verdict derrno_x509_classify(int32_t native) {
     static const derrno_verdict dense[106] = {
         0x00000000u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
         0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x00329221u, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032a221u, 0x0032970au, 0x0032970au, 0x0032970au,
         0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
         0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
         0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,

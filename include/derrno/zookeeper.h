@@ -5,9 +5,11 @@
 #define DERRNO_SYSTEM_ZOOKEEPER_H
 
 #include <derrno.h>
+// vendor: if split
 #if defined(DERRNO_VENDORED) && !defined(DERRNO_VENDORED_ZOOKEEPER)
 #error "zookeeper is not vendored; add it to `derrno vendor`"
 #endif
+// vendor: end
 #include <derrno/errno.h>
 
 #define DERRNO_DOMAIN_ZOOKEEPER 9
@@ -105,15 +107,19 @@ static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
 // END lookup
 
 // For derrno_decode_zookeeper(): the reply to an ordinary request.
+// vendor: omit
 #define DERRNO_ZOOKEEPER_PART_REPLY 0
 
 // For derrno_decode_zookeeper(): the reply to a connect request.
+// vendor: omit
 #define DERRNO_ZOOKEEPER_PART_CONNECT 1
 
 // For derrno_decode_zookeeper(): the reply to a multi request.
+// vendor: omit
 #define DERRNO_ZOOKEEPER_PART_MULTI 2
 
 // For derrno_decode_zookeeper(): the reply to a read-only multi request.
+// vendor: omit
 #define DERRNO_ZOOKEEPER_PART_MULTI_READ 3
 
 #ifdef __cplusplus

@@ -28,6 +28,7 @@ var natsTable = &table.Domain{
 		{Native: 14, Context: 0, Verdict: 0x19602, Name: "NATS_ADDRESS_MISSING", Message: "the URL has no host; add a host name to the URL"},
 		{Native: 15, Context: 0, Verdict: 0x19602, Name: "NATS_INVALID_SUBJECT", Message: "the subject is empty or malformed, so nothing was sent; use a valid subject"},
 		{Native: 16, Context: 0, Verdict: 0x19602, Name: "NATS_INVALID_ARG", Message: "an argument is invalid, or a pull request returned status 400; check the arguments"},
+		{Native: 16, Context: 1, Verdict: 0x1a824, Name: "NATS_INVALID_ARG", Message: "a field of the response has the wrong JSON type, so the request was handled; verify any write, and check what responds on the subject"},
 		{Native: 17, Context: 0, Verdict: 0x11641c, Name: "NATS_INVALID_SUBSCRIPTION", Message: "the subscription is closed or of the wrong type; subscribe again"},
 		{Native: 18, Context: 0, Verdict: 0x19602, Name: "NATS_INVALID_TIMEOUT", Message: "the timeout is not positive; pass a positive value"},
 		{Native: 19, Context: 0, Verdict: 0x19805, Name: "NATS_ILLEGAL_STATE", Message: "the call is not allowed in this mode or state; fix the calling code"},
@@ -53,12 +54,15 @@ var natsTable = &table.Domain{
 		{Native: 39, Context: 0, Verdict: 0x19602, Name: "NATS_INVALID_CONFIG", Message: "the configuration is invalid for this call; check its settings"},
 		{Native: 40, Context: 0, Verdict: 0x1a801, Name: "NATS_MAX_STATUS_VALUE", Message: "this value marks the end of the enum and changes between releases; never compare against it"},
 	},
+	Rules: []table.Rule{
+		{Native: 16, Context: 1, Parts: []string{"Asked for field '", ""}},
+	},
 }
 
 var jetstreamTable = &table.Domain{
 	Number: 6, Symbolic: false, TextOnly: false, PrimaryMask: -1,
 	Rows: []table.Row{
-		{Native: 10002, Context: 0, Verdict: 0x403a720, Name: "JSAccountResourcesExceededErr", Message: "the account's storage or stream limit has been reached; free space or raise the limit, and verify the write if the cluster is older than 2.10.8"},
+		{Native: 10002, Context: 0, Verdict: 0x3a720, Name: "JSAccountResourcesExceededErr", Message: "the account's storage or stream limit has been reached; free space or raise the limit, and verify the write if the server is older than 2.10.11"},
 		{Native: 10003, Context: 0, Verdict: 0x403a602, Name: "JSBadRequestErr", Message: "the request is malformed or incomplete; check its fields"},
 		{Native: 10004, Context: 0, Verdict: 0x5521a, Name: "JSClusterIncompleteErr", Message: "the listing is incomplete because some servers did not respond; retry the request"},
 		{Native: 10005, Context: 0, Verdict: 0x405a721, Name: "JSClusterNoPeersErrF", Message: "too few peers match the placement or replica count; add peers or relax the placement constraints"},

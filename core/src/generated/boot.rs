@@ -70,7 +70,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 16] = [
     Meta::new(1, 0x0, 0, 0, 65535, 0, 0),
@@ -146,7 +146,7 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 65525, 65531, 65534, 65535, 65534, 0, 9, 0, 0, 0, 5, 0, 0, 3, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };

@@ -270,11 +270,11 @@ static VARIANT_DISPLACEMENTS: [u16; 4] = [
 static VARIANT_ROWS: [u16; 3] = [
     59, 17, 30,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 105] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -712,7 +712,7 @@ static ALIAS_ROWS: [u16; 39] = [
     4, 8, 9, 10, 10, 12, 12, 16, 16, 18, 19, 21, 22, 23, 25, 26, 29, 31, 34, 35, 36, 38, 42, 43, 46, 47, 48, 50, 51,
     52, 60, 63, 63, 65, 67, 73, 76, 78, 79,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xd94363fc538227b1, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };

@@ -57,6 +57,8 @@ pub const NOTFOUND: Code = Code::new(DOMAIN, 1002);
 /// `DQLITE_PARSE`: the server does not recognize the request or part of it, such as a parameter type; use an older request format.
 pub const PARSE: Code = Code::new(DOMAIN, 1005);
 /// `SQLITE_IOERR_NOT_LEADER`: the dqlite node is not the leader; connect to the leader and retry.
+///
+/// Known exception: dqlite 1.18.2 can return this error after storing the write if anything, even a newline, follows the last semicolon; remove the trailing text or upgrade dqlite.
 pub const SQLITE_IOERR_NOT_LEADER: Code = Code::new(DOMAIN, 10250);
 /// `SQLITE_IOERR_LEADERSHIP_LOST`: the dqlite leader stepped down during the write, which may still commit; find the new leader and verify the write before retrying.
 pub const SQLITE_IOERR_LEADERSHIP_LOST: Code = Code::new(DOMAIN, 10506);
@@ -103,7 +105,7 @@ static VARIANT_SLOTS: [Variant; 57] = [
     Variant::new(7, 16, 0x39221), Variant::new(7, 17, 0x455316), Variant::new(1005, 18, 0x39607),
     Variant::new(1005, 19, 0x39607), Variant::new(100, 1, 0x23a602), Variant::new(1, 18, 0x39602),
     Variant::new(1, 25, 0x5521a), Variant::new(8458, 2, 0x45a318), Variant::new(1, 22, 0x3560c),
-    Variant::new(1, 31, 0x3560b), Variant::new(1, 34, 0x3560b), Variant::new(1, 32, 0x39602),
+    Variant::new(1, 31, 0x3560b), Variant::new(1, 34, 0x3660b), Variant::new(1, 32, 0x39602),
     Variant::new(3, 18, 0x79221), Variant::new(778, 1, 0x44a721), Variant::new(15, 1, 0x39607),
     Variant::new(5, 18, 0x39805), Variant::new(12, 1, 0x439414), Variant::new(1, 36, 0x3560c),
     Variant::new(5, 19, 0x55210), Variant::new(1, 20, 0x56211), Variant::new(1005, 16, 0x39602),
@@ -128,66 +130,66 @@ static VARIANT_ROWS: [u16; 57] = [
     65, 1, 30, 38, 39, 60, 61, 51, 6, 13, 63, 10, 19, 22, 20, 31, 54, 46, 35, 44, 24, 36, 8, 58, 18, 34, 62, 49, 23,
     52, 69, 7, 59, 12, 50, 17, 33, 32, 68, 45, 11, 43, 16, 21, 26, 29, 67, 5, 42, 15, 41, 25, 53, 4, 9, 14, 2,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 83] = [
-    Edge::new(114, 2, 23, 65535, 1), Edge::new(119, 45, 47, 31, 255), Edge::new(778, 0, 72, 50, 255),
-    Edge::new(98, 2, 3, 65535, 1), Edge::new(114, 38, 40, 65535, 13), Edge::new(99, 6, 7, 3, 255),
-    Edge::new(115, 40, 41, 27, 255), Edge::new(114, 26, 33, 21, 255), Edge::new(97, 68, 69, 47, 255),
-    Edge::new(15, 0, 65, 44, 255), Edge::new(100, 28, 29, 65535, 10), Edge::new(108, 59, 60, 40, 255),
-    Edge::new(105, 26, 28, 65535, 8), Edge::new(99, 17, 18, 10, 255), Edge::new(115, 75, 78, 54, 255),
-    Edge::new(97, 34, 35, 23, 255), Edge::new(107, 38, 39, 26, 255), Edge::new(108, 2, 13, 8, 255),
-    Edge::new(7, 0, 56, 65535, 0), Edge::new(0, 0, 1, 0, 255), Edge::new(104, 34, 36, 24, 255),
-    Edge::new(10, 0, 59, 65535, 0), Edge::new(25, 0, 67, 46, 255), Edge::new(101, 14, 15, 9, 255),
-    Edge::new(23, 0, 66, 45, 255), Edge::new(32, 16, 17, 65535, 3), Edge::new(100, 0, 68, 65535, 0),
-    Edge::new(114, 6, 8, 4, 255), Edge::new(98, 73, 74, 51, 255), Edge::new(101, 44, 48, 32, 255),
-    Edge::new(99, 75, 76, 52, 255), Edge::new(4, 0, 49, 33, 255), Edge::new(100, 62, 63, 42, 255),
-    Edge::new(116, 40, 42, 28, 255), Edge::new(101, 23, 24, 15, 255), Edge::new(99, 10, 11, 6, 255),
-    Edge::new(110, 56, 57, 38, 255), Edge::new(114, 68, 70, 48, 255), Edge::new(110, 16, 22, 14, 255),
-    Edge::new(115, 28, 32, 20, 255), Edge::new(1, 0, 2, 65535, 0), Edge::new(115, 6, 9, 5, 255),
-    Edge::new(8202, 0, 79, 55, 255), Edge::new(100, 10, 12, 7, 255), Edge::new(5, 0, 50, 65535, 0),
-    Edge::new(116, 2, 34, 65535, 1), Edge::new(97, 3, 4, 1, 255), Edge::new(117, 73, 75, 65535, 13),
-    Edge::new(3, 0, 44, 65535, 10), Edge::new(100, 51, 53, 35, 255), Edge::new(105, 2, 10, 65535, 2),
-    Edge::new(114, 34, 37, 25, 255), Edge::new(111, 14, 16, 65535, 2), Edge::new(99, 2, 6, 65535, 7),
-    Edge::new(115, 62, 64, 43, 255), Edge::new(1005, 0, 73, 65535, 0), Edge::new(115, 17, 20, 12, 8),
-    Edge::new(118, 2, 43, 29, 255), Edge::new(109, 45, 46, 30, 255), Edge::new(114, 75, 77, 53, 255),
-    Edge::new(110, 2, 14, 65535, 1), Edge::new(111, 23, 25, 16, 255), Edge::new(105, 3, 5, 2, 255),
-    Edge::new(115, 56, 58, 39, 255), Edge::new(99, 51, 52, 34, 255), Edge::new(12, 0, 62, 65535, 3),
-    Edge::new(116, 20, 21, 13, 255), Edge::new(110, 59, 61, 41, 255), Edge::new(100, 50, 55, 37, 255),
-    Edge::new(97, 26, 27, 17, 255), Edge::new(99, 50, 54, 36, 255), Edge::new(117, 2, 38, 65535, 2),
-    Edge::new(100, 44, 45, 65535, 15), Edge::new(105, 29, 31, 19, 255), Edge::new(109, 17, 19, 11, 255),
-    Edge::new(97, 50, 51, 65535, 2), Edge::new(517, 0, 71, 49, 255), Edge::new(115, 2, 26, 65535, 7),
-    Edge::new(97, 29, 30, 18, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 84] = [
+    Edge::new(108, 2, 13, 8, 255), Edge::new(98, 2, 3, 65535, 1), Edge::new(114, 27, 34, 22, 255),
+    Edge::new(108, 60, 61, 41, 255), Edge::new(115, 29, 33, 21, 255), Edge::new(25, 0, 68, 47, 255),
+    Edge::new(115, 76, 79, 55, 255), Edge::new(15, 0, 66, 45, 255), Edge::new(32, 16, 17, 65535, 3),
+    Edge::new(0, 0, 1, 0, 255), Edge::new(114, 2, 24, 65535, 1), Edge::new(99, 6, 7, 3, 255),
+    Edge::new(23, 0, 67, 46, 255), Edge::new(98, 74, 75, 52, 255), Edge::new(109, 46, 47, 31, 255),
+    Edge::new(117, 74, 76, 65535, 13), Edge::new(99, 52, 53, 35, 255), Edge::new(100, 0, 69, 65535, 0),
+    Edge::new(110, 60, 62, 42, 255), Edge::new(115, 41, 42, 28, 255), Edge::new(101, 45, 49, 33, 255),
+    Edge::new(115, 63, 65, 44, 255), Edge::new(101, 14, 15, 9, 255), Edge::new(99, 17, 18, 10, 255),
+    Edge::new(114, 76, 78, 54, 255), Edge::new(105, 27, 29, 65535, 8), Edge::new(97, 35, 36, 24, 255),
+    Edge::new(4, 0, 50, 34, 255), Edge::new(778, 0, 73, 51, 255), Edge::new(99, 51, 55, 37, 255),
+    Edge::new(110, 2, 14, 65535, 1), Edge::new(116, 41, 43, 29, 255), Edge::new(101, 24, 25, 16, 255),
+    Edge::new(100, 29, 30, 65535, 10), Edge::new(105, 30, 32, 20, 255), Edge::new(97, 30, 31, 19, 255),
+    Edge::new(97, 3, 4, 1, 255), Edge::new(119, 46, 48, 32, 255), Edge::new(517, 0, 72, 50, 255),
+    Edge::new(1, 0, 2, 65535, 0), Edge::new(114, 39, 41, 65535, 13), Edge::new(107, 39, 40, 27, 255),
+    Edge::new(110, 57, 58, 39, 255), Edge::new(5, 0, 51, 65535, 0), Edge::new(8202, 0, 80, 56, 255),
+    Edge::new(100, 63, 64, 43, 255), Edge::new(114, 69, 71, 49, 255), Edge::new(100, 52, 54, 36, 255),
+    Edge::new(115, 17, 20, 12, 8), Edge::new(111, 24, 26, 17, 255), Edge::new(111, 14, 16, 65535, 2),
+    Edge::new(1005, 0, 74, 65535, 0), Edge::new(7, 0, 57, 65535, 0), Edge::new(99, 76, 77, 53, 255),
+    Edge::new(105, 3, 5, 2, 255), Edge::new(115, 6, 9, 5, 255), Edge::new(105, 2, 10, 65535, 2),
+    Edge::new(97, 69, 70, 48, 255), Edge::new(115, 57, 59, 40, 255), Edge::new(116, 20, 21, 13, 15),
+    Edge::new(116, 2, 35, 65535, 1), Edge::new(114, 6, 8, 4, 255), Edge::new(100, 10, 12, 7, 255),
+    Edge::new(100, 51, 56, 38, 255), Edge::new(99, 10, 11, 6, 255), Edge::new(12, 0, 63, 65535, 3),
+    Edge::new(100, 45, 46, 65535, 15), Edge::new(3, 0, 45, 65535, 10), Edge::new(114, 35, 38, 26, 255),
+    Edge::new(117, 2, 39, 65535, 2), Edge::new(97, 51, 52, 65535, 2), Edge::new(97, 27, 28, 18, 255),
+    Edge::new(10, 0, 60, 65535, 0), Edge::new(109, 17, 19, 11, 255), Edge::new(104, 35, 37, 25, 255),
+    Edge::new(110, 16, 23, 15, 255), Edge::new(109, 21, 22, 14, 255), Edge::new(115, 2, 27, 65535, 7),
+    Edge::new(99, 2, 6, 65535, 7), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::new(118, 2, 44, 30, 255),
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    19, 0, 65487, 65528, 0, 65535, 65503, 0, 65521, 0, 0, 65530, 0, 2, 0, 5, 6, 25, 9, 65534, 36, 7, 0, 65534, 0,
-    65524, 37, 48, 0, 32, 44, 20, 10, 65532, 22, 11, 0, 0, 0, 8, 47, 45, 36, 0, 0, 0, 65529, 0, 48, 65526, 0, 65520,
-    34, 0, 9, 6, 57, 66, 57, 0, 14, 41, 0, 13,
+    9, 18, 65497, 65516, 0, 65533, 1, 3, 65535, 2, 0, 0, 44, 65529, 39, 7, 40, 44, 2, 12, 0, 16, 20, 65533, 0, 17, 0,
+    13, 0, 32, 37, 16, 0, 22, 65528, 0, 0, 20, 0, 27, 58, 43, 65517, 0, 59, 0, 44, 65518, 47, 5, 0, 65503, 71, 0,
+    65530, 5, 0, 28, 57, 0, 39, 0, 14, 5,
 ];
-static WORDED_ROWS: [Rule; 56] = [
+static WORDED_ROWS: [Rule; 57] = [
     Rule::new(0, 16, 0, 1, 65535), Rule::new(1, 33, 16, 1, 65535), Rule::new(1, 18, 30, 1, 65535),
     Rule::new(1, 30, 46, 1, 65535), Rule::new(1, 30, 87, 1, 65535), Rule::new(1, 29, 130, 1, 65535),
     Rule::new(1, 32, 178, 1, 65535), Rule::new(1, 36, 195, 2, 65535), Rule::new(1, 20, 218, 1, 65535),
     Rule::new(1, 32, 245, 2, 65535), Rule::new(1, 25, 268, 1, 65535), Rule::new(1, 38, 309, 1, 65535),
-    Rule::new(1, 34, 332, 3, 65535), Rule::new(1, 31, 345, 2, 12), Rule::new(1, 16, 362, 1, 65535),
-    Rule::new(1, 26, 386, 1, 65535), Rule::new(1, 19, 405, 1, 65535), Rule::new(1, 23, 454, 1, 65535),
-    Rule::new(1, 22, 484, 1, 65535), Rule::new(1, 21, 509, 1, 65535), Rule::new(1, 27, 532, 1, 65535),
-    Rule::new(1, 24, 556, 1, 65535), Rule::new(1, 32, 581, 3, 65535), Rule::new(1, 36, 595, 2, 22),
-    Rule::new(1, 37, 618, 3, 65535), Rule::new(1, 36, 646, 2, 65535), Rule::new(1, 28, 671, 1, 65535),
-    Rule::new(1, 17, 685, 1, 65535), Rule::new(1, 32, 713, 2, 65535), Rule::new(1, 36, 735, 2, 65535),
-    Rule::new(3, 17, 757, 1, 65535), Rule::new(3, 18, 791, 1, 65535), Rule::new(3, 16, 815, 1, 65535),
-    Rule::new(4, 1, 839, 1, 65535), Rule::new(5, 19, 845, 1, 65535), Rule::new(5, 18, 891, 1, 65535),
-    Rule::new(5, 17, 938, 1, 65535), Rule::new(5, 16, 961, 1, 65535), Rule::new(7, 17, 980, 1, 65535),
-    Rule::new(7, 16, 1003, 1, 65535), Rule::new(10, 16, 1028, 1, 65535), Rule::new(10, 17, 1047, 1, 65535),
-    Rule::new(12, 1, 1070, 1, 65535), Rule::new(12, 16, 1089, 1, 65535), Rule::new(15, 1, 1120, 1, 65535),
-    Rule::new(23, 1, 1139, 1, 65535), Rule::new(25, 1, 1154, 1, 65535), Rule::new(100, 1, 1170, 1, 65535),
-    Rule::new(100, 16, 1192, 1, 65535), Rule::new(517, 1, 1241, 1, 65535), Rule::new(778, 1, 1260, 1, 65535),
-    Rule::new(1005, 16, 1275, 1, 65535), Rule::new(1005, 19, 1291, 1, 65535), Rule::new(1005, 17, 1319, 1, 65535),
-    Rule::new(1005, 18, 1345, 1, 65535), Rule::new(8202, 2, 1373, 1, 65535),
+    Rule::new(1, 34, 332, 3, 65535), Rule::new(1, 31, 345, 2, 12), Rule::new(1, 34, 362, 2, 13),
+    Rule::new(1, 16, 384, 1, 65535), Rule::new(1, 26, 408, 1, 65535), Rule::new(1, 19, 427, 1, 65535),
+    Rule::new(1, 23, 476, 1, 65535), Rule::new(1, 22, 506, 1, 65535), Rule::new(1, 21, 531, 1, 65535),
+    Rule::new(1, 27, 554, 1, 65535), Rule::new(1, 24, 578, 1, 65535), Rule::new(1, 32, 603, 3, 65535),
+    Rule::new(1, 36, 617, 2, 23), Rule::new(1, 37, 640, 3, 65535), Rule::new(1, 36, 668, 2, 65535),
+    Rule::new(1, 28, 693, 1, 65535), Rule::new(1, 17, 707, 1, 65535), Rule::new(1, 32, 735, 2, 65535),
+    Rule::new(1, 36, 757, 2, 65535), Rule::new(3, 17, 779, 1, 65535), Rule::new(3, 18, 813, 1, 65535),
+    Rule::new(3, 16, 837, 1, 65535), Rule::new(4, 1, 861, 1, 65535), Rule::new(5, 19, 867, 1, 65535),
+    Rule::new(5, 18, 913, 1, 65535), Rule::new(5, 17, 960, 1, 65535), Rule::new(5, 16, 983, 1, 65535),
+    Rule::new(7, 17, 1002, 1, 65535), Rule::new(7, 16, 1025, 1, 65535), Rule::new(10, 16, 1050, 1, 65535),
+    Rule::new(10, 17, 1069, 1, 65535), Rule::new(12, 1, 1092, 1, 65535), Rule::new(12, 16, 1111, 1, 65535),
+    Rule::new(15, 1, 1142, 1, 65535), Rule::new(23, 1, 1161, 1, 65535), Rule::new(25, 1, 1176, 1, 65535),
+    Rule::new(100, 1, 1192, 1, 65535), Rule::new(100, 16, 1214, 1, 65535), Rule::new(517, 1, 1263, 1, 65535),
+    Rule::new(778, 1, 1282, 1, 65535), Rule::new(1005, 16, 1297, 1, 65535), Rule::new(1005, 19, 1313, 1, 65535),
+    Rule::new(1005, 17, 1341, 1, 65535), Rule::new(1005, 18, 1367, 1, 65535), Rule::new(8202, 2, 1395, 1, 65535),
 ];
-static WORDINGS: [u8; 1384] = *b"\
+static WORDINGS: [u8; 1406] = *b"\
 \x0fempty statement\
 \x0dbarrier error\
 \x0fbind parameters\
@@ -202,6 +204,7 @@ static WORDINGS: [u8; 1384] = *b"\
 \x16no more rows available\
 \x08no such \x02: \x00\
 \x0fno such table: \x00\
+\x14no such table: main.\x00\
 \x17nonempty statement tail\
 \x12Resource not found\
 \x30rows yielded when none expected for EXEC request\
@@ -245,7 +248,7 @@ static WORDINGS: [u8; 1384] = *b"\
 \x1bunrecognized schema version\
 \x0anot leader\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -273,7 +276,7 @@ static META: [Meta; 70] = [
     Meta::new(1, 0x3560b, 31, 0, 65535, 2, 0),
     Meta::new(1, 0x39602, 32, 0, 65535, 22, 0),
     Meta::new(1, 0x45531a, 33, 0, 65535, 111, 2),
-    Meta::new(1, 0x3560b, 34, 0, 65535, 2, 0),
+    Meta::new(1, 0x3660b, 34, 0, 65535, 2, 0),
     Meta::new(1, 0x3560b, 35, 0, 65535, 2, 0),
     Meta::new(1, 0x3560c, 36, 0, 65535, 17, 0),
     Meta::new(1, 0x3560c, 37, 0, 65535, 17, 0),
@@ -504,7 +507,7 @@ no transaction is open, possibly because the server rolled it back or an earlier
 the table does not exist; create it or check the name\0\
 the SQL has a syntax error or does not fit the table; see the error message for details\0\
 the Raft barrier failed, so the query did not run; find the leader and retry\0\
-a column, function or other object does not exist; create it or check the name\0\
+a column, function or other object does not exist, and in a transaction, a statement that reads a full-text table may keep its earlier changes; roll back, then check the name\0\
 the table has no such column; check the column name\0\
 the table, index, view or trigger already exists, possibly from an earlier attempt; inspect the existing object, or use a different name\0\
 a table or index already has this name; choose a different name\0\
@@ -555,9 +558,9 @@ leadership was lost before the query ran; retry on the new leader\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 71] = [
     0, 40, 158, 239, 434, 612, 691, 766, 883, 1001, 1135, 1281, 1432, 1484, 1583, 1680, 1771, 1889, 1965, 2101, 2155,
-    2243, 2320, 2399, 2451, 2588, 2652, 2729, 2855, 2922, 2995, 3064, 3128, 3250, 3363, 3410, 3476, 3562, 3716, 3804,
-    3880, 3935, 4064, 4163, 4252, 4367, 4490, 4562, 4632, 4687, 4775, 4876, 5009, 5146, 5252, 5355, 5437, 5493, 5604,
-    5679, 5752, 5838, 5905, 5979, 6092, 6159, 6296, 6426, 6551, 6639, 6705,
+    2243, 2320, 2495, 2547, 2684, 2748, 2825, 2951, 3018, 3091, 3160, 3224, 3346, 3459, 3506, 3572, 3658, 3812, 3900,
+    3976, 4031, 4160, 4259, 4348, 4463, 4586, 4658, 4728, 4783, 4871, 4972, 5105, 5242, 5348, 5451, 5533, 5589, 5700,
+    5775, 5848, 5934, 6001, 6075, 6188, 6255, 6392, 6522, 6647, 6735, 6801,
 ];
 static NAME_SLOTS: [Slot; 28] = [
     Slot::new(342, 13, 27), Slot::new(752, 12, 57), Slot::new(0, 9, 0), Slot::new(636, 11, 49),
@@ -572,7 +575,7 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     65535, 2, 0, 65532, 16, 20, 0, 0, 1, 0, 0, 0, 7, 8, 0, 0, 0, 0, 11, 0, 20, 65532, 0, 0, 19, 13, 0, 0, 13, 6, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };

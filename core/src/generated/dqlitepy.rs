@@ -130,7 +130,7 @@ static WORDINGS: [u8; 363] = *b"\
 \x13ResourceLeakWarning\
 \x11SegmentationFault\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -233,7 +233,7 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 65531, 1, 0, 12, 65531, 2, 0, 9, 4, 0, 0, 9, 4, 1, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };

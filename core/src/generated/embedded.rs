@@ -291,7 +291,7 @@ static WORDINGS: [u8; 910] = *b"\
 \x15UdpSendPacketTooLarge\
 \x15UdpSendSocketNotBound\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -510,7 +510,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     12, 48, 20, 47, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };

@@ -650,11 +650,11 @@ static VARIANT_ROWS: [u16; 76] = [
     17, 63, 174, 149, 45, 131, 46, 38, 177, 163, 56, 188, 166, 173, 37, 64, 141, 144, 165, 50, 115, 162, 183, 148, 9,
     157,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 309] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -1785,7 +1785,7 @@ static ALIAS_ROWS: [u16; 54] = [
     125, 126, 127, 128, 133, 135, 139, 143, 147, 151, 155, 158, 160, 164, 167, 168, 172, 172, 176, 180, 184, 185, 186,
     194, 199, 251, 281, 301,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xa6a140ea15154dd9, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
 };

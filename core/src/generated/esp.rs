@@ -568,11 +568,11 @@ static VARIANT_DISPLACEMENTS: [u16; 2] = [
 static VARIANT_ROWS: [u16; 1] = [
     159,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 229] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
@@ -1374,7 +1374,7 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     156, 123, 168, 182, 104,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };

@@ -362,7 +362,7 @@ static WORDINGS: [u8; 2925] = *b"\
 \x15raft proposal dropped\
 \x41Username/Password and Token configurations are mutually exclusive\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -719,7 +719,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     23, 21, 17, 0, 0, 70, 22, 20, 33, 3, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };

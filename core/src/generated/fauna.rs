@@ -207,7 +207,7 @@ static VARIANT_DISPLACEMENTS: [u16; 8] = [
 static VARIANT_ROWS: [u16; 7] = [
     56, 14, 20, 57, 15, 65535, 19,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
@@ -350,7 +350,7 @@ static WORDINGS: [u8; 1170] = *b"\
 \x11validation failed\
 \x0fvalue_too_large\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -670,7 +670,7 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
 static ALIAS_ROWS: [u16; 26] = [
     0, 3, 3, 5, 6, 10, 11, 11, 11, 12, 18, 18, 22, 33, 36, 37, 38, 44, 46, 47, 48, 49, 51, 52, 55, 55,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };

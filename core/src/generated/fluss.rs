@@ -186,10 +186,10 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 77] = [
-    0x1a801, 0x3a825, 0x0, 0x32631b, 0x103a707, 0x3a223, 0x3560b, 0x3960d, 0x103660c, 0x103660b, 0x3560c, 0x103630b,
+    0x1a801, 0x3a825, 0x0, 0x32631b, 0x103a707, 0x3a223, 0x3560b, 0x3960d, 0x3660c, 0x103660b, 0x3560c, 0x103630b,
     0x4a322, 0x4a222, 0x56316, 0x39604, 0x103a223, 0x39602, 0x39602, 0x39602, 0x39602, 0x35603, 0x39602, 0x3630b,
     0x5650f, 0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x105a219, 0x39708, 0x43a413, 0x33013, 0x43a414,
-    0x39602, 0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x103660c, 0x39602, 0x1056317, 0x39720,
+    0x39602, 0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x3660c, 0x39602, 0x1056317, 0x39720,
     0x103a708, 0x39707, 0x103a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b, 0x3560c, 0x5a60d, 0x39602, 0x103a707,
     0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316, 0x139514, 0x139514, 0x39602, 0x3521f,
     0x104a221, 0x59721, 0x104221f, 0x3521f, 0x8000a801,
@@ -228,7 +228,7 @@ static VARIANT_DISPLACEMENTS: [u16; 16] = [
 static VARIANT_ROWS: [u16; 21] = [
     7, 4, 1, 14, 11, 8, 5, 2, 49, 12, 9, 6, 3, 13, 18, 10, 48, 31, 41, 30, 42,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
@@ -269,7 +269,7 @@ static WORDINGS: [u8; 546] = *b"\
 \x19Unsupported API version: \x01.\
 \x45Fluss hitting unexpected rpc error connection error: ConnectionError(\x01)\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -298,7 +298,7 @@ static META: [Meta; 97] = [
     Meta::new(3, 0x3a223, 0, 0, 33, 74, 0),
     Meta::new(4, 0x3560b, 0, 0, 34, 2, 0),
     Meta::new(5, 0x3960d, 0, 0, 35, 39, 0),
-    Meta::new(6, 0x103660c, 0, 0, 36, 17, 0),
+    Meta::new(6, 0x3660c, 0, 0, 36, 17, 0),
     Meta::new(7, 0x103660b, 0, 0, 37, 2, 0),
     Meta::new(8, 0x3560c, 0, 0, 38, 17, 0),
     Meta::new(9, 0x103630b, 0, 0, 39, 2, 0),
@@ -340,7 +340,7 @@ static META: [Meta; 97] = [
     Meta::new(39, 0x39602, 0, 0, 69, 22, 0),
     Meta::new(40, 0x39707, 0, 0, 70, 95, 0),
     Meta::new(41, 0x3560b, 0, 0, 71, 2, 0),
-    Meta::new(42, 0x103660c, 0, 0, 72, 17, 0),
+    Meta::new(42, 0x3660c, 0, 0, 72, 17, 0),
     Meta::new(43, 0x39602, 0, 0, 73, 22, 0),
     Meta::new(44, 0x1056317, 0, 0, 74, 11, 0),
     Meta::new(45, 0x39720, 0, 0, 75, 122, 0),
@@ -732,7 +732,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 2] = [
     82, 83,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x80e0dcf76db02719, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };

@@ -92,7 +92,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 21] = [
     Meta::new(-105, 0x19602, 0, 0, 65535, 22, 0),
@@ -184,7 +184,7 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     0, 0, 0, 4, 4, 13, 0, 65528, 0, 5, 13, 65534, 11, 6, 65531, 7,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xd94363fc538227b1, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };

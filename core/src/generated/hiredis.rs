@@ -63,11 +63,11 @@ static VARIANT_DISPLACEMENTS: [u16; 2] = [
 static VARIANT_ROWS: [u16; 1] = [
     3,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 9] = [
     Meta::new(-1, 0x51a801, 0, 0, 65535, 5, 0),
@@ -120,7 +120,7 @@ static NAME_DISPLACEMENTS: [u16; 8] = [
     65534, 65533, 65531, 4, 0, 0, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &NAME_DISPLACEMENTS },
 };

@@ -307,7 +307,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 81] = [
     Meta::new(100, 0x0, 0, 0, 65535, 0, 0),
@@ -631,7 +631,7 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
 static ALIAS_ROWS: [u16; 15] = [
     8, 17, 29, 32, 37, 37, 38, 38, 40, 42, 44, 53, 64, 65, 79,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };

@@ -523,11 +523,11 @@ static VARIANT_DISPLACEMENTS: [u16; 8] = [
 static VARIANT_ROWS: [u16; 7] = [
     70, 127, 75, 9, 5, 76, 71,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 208] = [
     Meta::new(-199, 0x1a824, 0, 0, 65535, 71, 0),
@@ -1305,7 +1305,7 @@ static ALIAS_ROWS: [u16; 32] = [
     0, 0, 0, 1, 4, 14, 15, 15, 16, 17, 21, 29, 36, 37, 49, 55, 59, 61, 62, 65, 66, 68, 69, 72, 74, 80, 81, 84, 85, 86,
     87, 160,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xd94363fc538227b1, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };

@@ -241,7 +241,7 @@ static WORDINGS: [u8; 923] = *b"\
 \x0eZookeeperError\
 \x15ZookeeperStoppedError\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -481,7 +481,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 19] = [
     18, 19, 20, 21, 22, 23, 24, 25, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };

@@ -94,11 +94,11 @@ static VARIANT_DISPLACEMENTS: [u16; 8] = [
 static VARIANT_ROWS: [u16; 9] = [
     8, 16, 5, 14, 12, 4, 10, 2, 7,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 26] = [
     Meta::new(-16, 0x19805, 0, 0, 65535, 22, 0),
@@ -206,7 +206,7 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     65534, 0, 0, 7, 0, 0, 2, 4, 0, 0, 6, 7, 65534, 65533, 0, 65535,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };

@@ -728,11 +728,11 @@ static VARIANT_DISPLACEMENTS: [u16; 32] = [
 static VARIANT_ROWS: [u16; 25] = [
     32, 64, 41, 4, 293, 288, 37, 69, 13, 18, 51, 26, 139, 297, 291, 39, 11, 23, 2, 49, 300, 30, 15, 9, 240,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 318] = [
     Meta::new(-32640, 0x32a825, 0, 0, 65535, 131, 0),
@@ -1872,7 +1872,7 @@ static ALIAS_ROWS: [u16; 27] = [
     4, 9, 11, 13, 15, 18, 23, 30, 32, 37, 49, 51, 69, 139, 191, 199, 202, 203, 210, 227, 279, 288, 291, 293, 293, 297,
     300,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xa5c7d76f183e187d, shift: 56, homes: 255, displacements: &NAME_DISPLACEMENTS },
 };

@@ -499,11 +499,11 @@ static VARIANT_ROWS: [u16; 48] = [
     68, 161, 83, 103, 121, 159, 39, 9, 169, 71, 33, 11, 2, 51, 119, 179, 70, 189, 65, 155, 29, 67, 101, 165, 138, 210,
     183, 129, 31, 41, 22, 130, 187, 47, 66, 99, 163, 69, 136, 181, 128, 157, 30, 167, 117, 185, 36, 97,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 234] = [
     Meta::new(0, 0x7a201, 0, 0, 65535, 5, 0),
@@ -1313,7 +1313,7 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     135, 69, 18, 0, 108, 32, 189, 180, 0, 144, 0, 0, 114, 0, 110, 0, 111, 74, 0, 94, 84, 0, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 56, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };

@@ -187,11 +187,11 @@ static VARIANT_DISPLACEMENTS: [u16; 16] = [
 static VARIANT_ROWS: [u16; 15] = [
     38, 61, 40, 48, 8, 19, 11, 57, 63, 29, 6, 51, 28, 14, 23,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 66] = [
     Meta::new(-4, 0x33641d, 0, 0, 65535, 110, 0),
@@ -525,7 +525,7 @@ static ALIAS_ROWS: [u16; 62] = [
     26, 27, 30, 31, 32, 33, 34, 35, 36, 37, 39, 41, 42, 43, 44, 45, 46, 47, 49, 50, 52, 53, 54, 55, 56, 58, 59, 60,
     62,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };

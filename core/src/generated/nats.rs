@@ -121,8 +121,8 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 41] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
-    31, 32, 33, 34, 35, 36, 37, 38, 39, 40,
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31,
+    32, 33, 34, 35, 36, 37, 38, 39, 40, 41,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -132,11 +132,37 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-pub(crate) const VARIANTS: Variants = Variants::EMPTY;
-static VARIANT_ROWS: [u16; 0] = [];
-pub(crate) static RULES: Rules = Rules::EMPTY;
+static VARIANT_SLOTS: [Variant; 1] = [
+    Variant::new(16, 1, 0x1a824),
+];
+static VARIANT_DISPLACEMENTS: [u16; 2] = [
+    0, 0,
+];
+static VARIANT_ROWS: [u16; 1] = [
+    17,
+];
+pub(crate) const VARIANTS: Variants = Variants {
+    slots: &VARIANT_SLOTS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &VARIANT_DISPLACEMENTS },
+};
+static EDGES: [Edge; 3] = [
+    Edge::new(16, 0, 1, 0, 255), Edge::EMPTY, Edge::EMPTY,
+];
+static EDGE_DISPLACEMENTS: [u16; 2] = [
+    0, 65535,
+];
+static WORDED_ROWS: [Rule; 1] = [
+    Rule::new(16, 1, 0, 2, 65535),
+];
+static WORDINGS: [u8; 19] = *b"\
+\x11Asked for field \'\x00\
+";
+pub(crate) const RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 41] = [
+static META: [Meta; 42] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x1a801, 0, 0, 0, 5, 0),
     Meta::new(2, 0x31a424, 0, 0, 25, 71, 0),
@@ -154,6 +180,7 @@ static META: [Meta; 41] = [
     Meta::new(14, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(15, 0x19602, 0, 0, 12, 22, 0),
     Meta::new(16, 0x19602, 0, 0, 65535, 22, 0),
+    Meta::new(16, 0x1a824, 1, 0, 65535, 71, 0),
     Meta::new(17, 0x11641c, 0, 0, 11, 107, 0),
     Meta::new(18, 0x19602, 0, 0, 15, 22, 0),
     Meta::new(19, 0x19805, 0, 0, 65535, 1, 0),
@@ -179,7 +206,7 @@ static META: [Meta; 41] = [
     Meta::new(39, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(40, 0x1a801, 0, 0, 65535, 5, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 41] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 42] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 NATS_OK\0\
@@ -198,6 +225,7 @@ NATS_NOT_PERMITTED\0\
 NATS_NOT_FOUND\0\
 NATS_ADDRESS_MISSING\0\
 NATS_INVALID_SUBJECT\0\
+NATS_INVALID_ARG\0\
 NATS_INVALID_ARG\0\
 NATS_INVALID_SUBSCRIPTION\0\
 NATS_INVALID_TIMEOUT\0\
@@ -224,12 +252,59 @@ NATS_PIN_ID_MISMATCH\0\
 NATS_INVALID_CONFIG\0\
 NATS_MAX_STATUS_VALUE\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 42] = [
-    0, 8, 17, 37, 51, 70, 93, 108, 130, 160, 192, 221, 249, 268, 283, 304, 325, 342, 368, 389, 408, 427, 444, 468,
-    493, 508, 523, 536, 562, 583, 598, 621, 644, 658, 682, 701, 715, 737, 756, 777, 797, 819,
+static NAMES_AT: [u32; 43] = [
+    0, 8, 17, 37, 51, 70, 93, 108, 130, 160, 192, 221, 249, 268, 283, 304, 325, 342, 359, 385, 406, 425, 444, 461,
+    485, 510, 525, 540, 553, 579, 600, 615, 638, 661, 675, 699, 718, 732, 754, 773, 794, 814, 836,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
-static TEXTS: Strings = Strings::new("", &[]);
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Asked for field '{name}' as type {wanted}, but got type {found} when parsing\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 43] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104,
+    105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115, 116, 117, 118,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the call failed; for JetStream calls, check the `jsErrCode`, and verify any write before retrying\0\
@@ -248,6 +323,7 @@ the stream, consumer, message, key or header does not exist; check the `jsErrCod
 the URL has no host; add a host name to the URL\0\
 the subject is empty or malformed, so nothing was sent; use a valid subject\0\
 an argument is invalid, or a pull request returned status 400; check the arguments\0\
+a field of the response has the wrong JSON type, so the request was handled; verify any write, and check what responds on the subject\0\
 the subscription is closed or of the wrong type; subscribe again\0\
 the timeout is not positive; pass a positive value\0\
 the call is not allowed in this mode or state; fix the calling code\0\
@@ -273,22 +349,22 @@ another client is pinned to the priority group; pull again without the pin ID\0\
 the configuration is invalid for this call; check its settings\0\
 this value marks the end of the enum and changes between releases; never compare against it\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 42] = [
-    0, 40, 138, 258, 365, 470, 601, 713, 813, 925, 974, 1096, 1227, 1318, 1423, 1471, 1547, 1630, 1695, 1746, 1814,
-    1913, 2013, 2107, 2223, 2326, 2420, 2521, 2621, 2676, 2745, 2830, 2914, 3023, 3078, 3184, 3269, 3345, 3471, 3549,
-    3612, 3704,
+static MESSAGES_AT: [u32; 43] = [
+    0, 40, 138, 258, 365, 470, 601, 713, 813, 925, 974, 1096, 1227, 1318, 1423, 1471, 1547, 1630, 1764, 1829, 1880,
+    1948, 2047, 2147, 2241, 2357, 2460, 2554, 2655, 2755, 2810, 2879, 2964, 3048, 3157, 3212, 3318, 3403, 3479, 3605,
+    3683, 3746, 3838,
 ];
 static NAME_SLOTS: [Slot; 44] = [
-    Slot::new(389, 18, 19), Slot::new(444, 23, 22), Slot::new(283, 20, 14), Slot::new(221, 27, 11),
-    Slot::new(737, 18, 37), Slot::new(368, 20, 18), Slot::new(70, 22, 5), Slot::new(304, 20, 15),
-    Slot::new(715, 21, 36), Slot::new(598, 22, 30), Slot::new(644, 13, 32), Slot::new(0, 7, 0),
-    Slot::new(508, 14, 25), Slot::new(427, 16, 21), Slot::new(17, 19, 2), Slot::new(192, 28, 10),
-    Slot::new(468, 24, 23), Slot::new(408, 18, 20), Slot::new(108, 21, 7), Slot::new(562, 20, 28),
-    Slot::new(342, 25, 17), Slot::new(130, 29, 8), Slot::new(536, 25, 27), Slot::new(756, 20, 38),
-    Slot::new(658, 23, 33), Slot::new(325, 16, 16), Slot::new(777, 19, 39), Slot::new(621, 22, 31),
-    Slot::new(523, 12, 26), Slot::new(268, 14, 13), Slot::new(51, 18, 4), Slot::new(160, 31, 9),
-    Slot::new(701, 13, 35), Slot::new(37, 13, 3), Slot::new(493, 14, 24), Slot::new(583, 14, 29),
-    Slot::new(249, 18, 12), Slot::new(93, 14, 6), Slot::new(8, 8, 1), Slot::new(797, 21, 40), Slot::new(682, 18, 34),
+    Slot::new(406, 18, 20), Slot::new(461, 23, 23), Slot::new(283, 20, 14), Slot::new(221, 27, 11),
+    Slot::new(754, 18, 38), Slot::new(385, 20, 19), Slot::new(70, 22, 5), Slot::new(304, 20, 15),
+    Slot::new(732, 21, 37), Slot::new(615, 22, 31), Slot::new(661, 13, 33), Slot::new(0, 7, 0),
+    Slot::new(525, 14, 26), Slot::new(444, 16, 22), Slot::new(17, 19, 2), Slot::new(192, 28, 10),
+    Slot::new(485, 24, 24), Slot::new(425, 18, 21), Slot::new(108, 21, 7), Slot::new(579, 20, 29),
+    Slot::new(359, 25, 18), Slot::new(130, 29, 8), Slot::new(553, 25, 28), Slot::new(773, 20, 39),
+    Slot::new(675, 23, 34), Slot::new(325, 16, 16), Slot::new(794, 19, 40), Slot::new(638, 22, 32),
+    Slot::new(540, 12, 27), Slot::new(268, 14, 13), Slot::new(51, 18, 4), Slot::new(160, 31, 9),
+    Slot::new(718, 13, 36), Slot::new(37, 13, 3), Slot::new(510, 14, 25), Slot::new(600, 14, 30),
+    Slot::new(249, 18, 12), Slot::new(93, 14, 6), Slot::new(8, 8, 1), Slot::new(814, 21, 41), Slot::new(699, 18, 35),
     Slot::new(0, 7, 0), Slot::new(0, 7, 0), Slot::new(0, 7, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
@@ -296,7 +372,7 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     6, 0, 0, 65532, 34, 0, 31, 25, 35,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };

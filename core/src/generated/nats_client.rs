@@ -452,7 +452,7 @@ static WORDINGS: [u8; 2002] = *b"\
 \x17TooManyStalledMsgsError\
 \x0dUnexpectedEOF\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 127, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -959,7 +959,7 @@ static ALIAS_ROWS: [u16; 77] = [
     31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
     80, 81, 82, 83, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xd94363fc538227b1, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };

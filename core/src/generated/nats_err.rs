@@ -268,7 +268,7 @@ static WORDINGS: [u8; 2064] = *b"\
 \x1bUser Authentication Expired\
 \x1bUser Authentication Revoked\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -508,7 +508,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 22] = [
     0, 1, 2, 3, 4, 5, 6, 10, 11, 13, 13, 15, 16, 18, 26, 27, 28, 30, 31, 32, 33, 51,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x2e2b795f2d10fd85, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };

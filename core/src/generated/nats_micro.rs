@@ -204,7 +204,7 @@ static WORDINGS: [u8; 316] = *b"\
 \x0cUNAUTHORIZED\
 \x10VALIDATION_ERROR\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -344,7 +344,7 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     0, 32,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };

@@ -103,7 +103,7 @@ static VARIANT_ROWS: [u16; 41] = [
     15, 13, 28, 18, 29, 4, 41, 14, 43, 30, 17, 37, 22, 38, 36, 10, 2, 11, 39, 26, 32, 50, 19, 52, 20, 35, 8, 31, 9, 7,
     48, 24, 46, 45, 1, 21, 33, 23, 34, 25, 6,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x6d4b2611beb6861, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
@@ -191,7 +191,7 @@ static WORDINGS: [u8; 885] = *b"\
 \x11Too Many Requests\
 \x1cJetStream API limit exceeded\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -443,7 +443,7 @@ static NAME_DISPLACEMENTS: [u16; 16] = [
     65533, 0, 0, 0, 3, 0, 0, 6, 8, 7, 6, 0, 0, 2, 8, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &NAME_DISPLACEMENTS },
 };

@@ -149,7 +149,7 @@ static WORDINGS: [u8; 599] = *b"\
 \x18server role is not valid\
 \x24System or raft limit met or exceeded\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -289,7 +289,7 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     0, 65532, 65531, 0, 0, 4, 0, 2, 0, 0, 0, 0, 0, 0, 6, 0, 5, 0, 0, 10, 65535, 4, 0, 2, 0, 0, 15, 3, 0, 11, 0, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };

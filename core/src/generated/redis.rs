@@ -144,7 +144,7 @@ static VARIANT_DISPLACEMENTS: [u16; 32] = [
 static VARIANT_ROWS: [u16; 30] = [
     12, 25, 6, 19, 16, 29, 10, 23, 28, 17, 14, 27, 8, 21, 22, 9, 4, 3, 26, 13, 20, 7, 2, 1, 24, 11, 18, 5, 65535, 15,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
@@ -313,7 +313,7 @@ static WORDINGS: [u8; 2190] = *b"\
 \x0aWRONGPASS \x08script: \x00\
 \x0aWRONGTYPE \x00\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0xd94363fc538227b1, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -642,7 +642,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
 static ALIAS_ROWS: [u16; 13] = [
     32, 33, 34, 35, 39, 41, 42, 43, 53, 54, 55, 56, 57,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &NAME_DISPLACEMENTS },
 };

@@ -13,9 +13,9 @@
 //! them one by one. State the fact `several_steps` for all such requests.
 //!
 //! Inside a transaction, SQLite can undo a failed statement only if it opened a statement journal, and
-//! releases up to at least 3.50.2 open one only for the errors that they anticipate. After ERROR, TOOBIG,
-//! MISMATCH, CONSTRAINT_DATATYPE, CORRUPT_INDEX or CORRUPT_VTAB, the statement's earlier changes can
-//! remain, and COMMIT stores them. These codes are in doubt, except in the context [`UNDONE`].
+//! releases up to at least 3.50.2 open one only for the errors that they anticipate. After ERROR, CANTOPEN,
+//! TOOBIG, MISMATCH, CONSTRAINT_DATATYPE, CORRUPT_INDEX or CORRUPT_VTAB, the statement's earlier changes
+//! can remain, and COMMIT stores them. These codes are in doubt, except in the context [`UNDONE`].
 //!
 //! The values of `lost` come from SQLite's `sqlite3VdbeHalt` and were checked with
 //! `sqlite3_get_autocommit`. IOERR always rolls back the open transaction. NOMEM and FULL do so if the
@@ -60,7 +60,7 @@ pub const CORRUPT: Code = Code::new(DOMAIN, 11);
 pub const NOTFOUND: Code = Code::new(DOMAIN, 12);
 /// `SQLITE_FULL`: the disk or the database is full; free space and retry the transaction, but verify the write first if the process has crashed since the error.
 pub const FULL: Code = Code::new(DOMAIN, 13);
-/// `SQLITE_CANTOPEN`: a file could not be opened, so nothing ran; check its path and permissions.
+/// `SQLITE_CANTOPEN`: a file could not be opened, and in a transaction, the statement's earlier changes may remain; roll back, then check the path and permissions.
 pub const CANTOPEN: Code = Code::new(DOMAIN, 14);
 /// `SQLITE_PROTOCOL`: the WAL lock could not be acquired after many attempts; retry later, and check the log if this persists.
 pub const PROTOCOL: Code = Code::new(DOMAIN, 15);
@@ -259,6 +259,8 @@ pub const IOERR_BADKEY: Code = Code::new(DOMAIN, 8970);
 /// `SQLITE_IOERR_CODEC`: SQLite reported an I/O error related to a codec; see the error message for details, and verify any write before retrying.
 pub const IOERR_CODEC: Code = Code::new(DOMAIN, 9226);
 /// `SQLITE_IOERR_NOT_LEADER`: the dqlite node is not the leader; connect to the leader and retry.
+///
+/// Known exception: dqlite 1.18.2 can return this error after storing the write if anything, even a newline, follows the last semicolon; remove the trailing text or upgrade dqlite.
 pub const IOERR_NOT_LEADER: Code = Code::new(Domain::DQLITE, 10250);
 /// `SQLITE_IOERR_LEADERSHIP_LOST`: the dqlite leader stepped down during the write, which may still commit; find the new leader and verify the write before retrying.
 pub const IOERR_LEADERSHIP_LOST: Code = Code::new(Domain::DQLITE, 10506);
@@ -273,7 +275,7 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
 
 static DENSE: [u32; 103] = [
     0x8000a801, 0x3a602, 0x3a825, 0x39709, 0x236511, 0x235210, 0x235210, 0x27a221, 0x3970e, 0x23281e, 0x24a822,
-    0x4e823, 0x3560b, 0x824a221, 0x49722, 0x35210, 0x3a801, 0x135315, 0x3a604, 0x35606, 0x3a602, 0x39805, 0x79604,
+    0x4e823, 0x3560b, 0x824a221, 0x4a722, 0x35210, 0x3a801, 0x135315, 0x3a604, 0x35606, 0x3a602, 0x39805, 0x79604,
     0x39709, 0x3a801, 0x39603, 0x4d823, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -336,28 +338,28 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0x75f44cb9, 24),
 };
 static DENSE_ROWS: [u16; 102] = [
-    0, 2, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 23, 24, 26, 27, 28, 29, 30, 31, 32, 33,
+    0, 2, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 16, 17, 18, 20, 21, 22, 23, 25, 26, 28, 29, 30, 31, 32, 33, 34, 35,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 34, 36,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 36, 38,
 ];
 static SPARSE_ROWS: [u16; 256] = [
-    0, 65535, 121, 99, 65535, 44, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 120, 65535, 96, 65535, 65535,
-    65535, 34, 65535, 65535, 65535, 65535, 65535, 119, 94, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 118, 92, 65535, 65535, 65535, 63, 65535, 65535, 84, 65535, 81, 117, 65535, 90, 65535, 97, 65535, 54,
-    65535, 79, 65535, 65535, 76, 116, 88, 65535, 65535, 95, 65535, 40, 65535, 74, 65535, 65535, 71, 115, 86, 65535,
-    65535, 93, 70, 65535, 65535, 68, 65535, 62, 114, 65535, 83, 65535, 91, 65535, 61, 65535, 59, 65535, 65535, 52,
-    113, 65535, 78, 65535, 89, 65535, 49, 65535, 46, 65535, 82, 39, 112, 73, 65535, 65535, 87, 32, 65535, 65535,
-    65535, 65535, 77, 65535, 111, 65, 65535, 85, 65535, 65535, 65535, 65535, 65535, 72, 65535, 110, 65535, 57, 65535,
-    80, 65535, 65535, 36, 65535, 65535, 64, 48, 109, 43, 65535, 65535, 75, 65535, 65535, 65535, 65535, 65535, 56,
-    65535, 108, 65535, 65535, 65535, 69, 65535, 65535, 65535, 65535, 42, 65535, 107, 65535, 65535, 65535, 60, 65535,
-    65535, 55, 65535, 65535, 65535, 65535, 106, 65535, 65535, 65535, 47, 65535, 65535, 41, 65535, 65535, 124, 65535,
-    105, 65535, 65535, 53, 65535, 65535, 65535, 65535, 65535, 65535, 123, 104, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 103, 65535, 65535, 65535, 65535, 65535, 65535, 50, 65535, 65535, 65535,
-    65535, 102, 65535, 65535, 65535, 65535, 65535, 33, 65535, 51, 65535, 65535, 65535, 101, 65535, 66, 65535, 65535,
-    65535, 65535, 65535, 38, 65535, 122, 100, 65535, 65535, 58, 65535, 65535, 65535, 65535, 65535,
+    0, 65535, 123, 101, 65535, 46, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 122, 65535, 98, 65535, 65535,
+    65535, 36, 65535, 65535, 65535, 65535, 65535, 121, 96, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 120, 94, 65535, 65535, 65535, 65, 65535, 65535, 86, 65535, 83, 119, 65535, 92, 65535, 99, 65535, 56,
+    65535, 81, 65535, 65535, 78, 118, 90, 65535, 65535, 97, 65535, 42, 65535, 76, 65535, 65535, 73, 117, 88, 65535,
+    65535, 95, 72, 65535, 65535, 70, 65535, 64, 116, 65535, 85, 65535, 93, 65535, 63, 65535, 61, 65535, 65535, 54,
+    115, 65535, 80, 65535, 91, 65535, 51, 65535, 48, 65535, 84, 41, 114, 75, 65535, 65535, 89, 34, 65535, 65535,
+    65535, 65535, 79, 65535, 113, 67, 65535, 87, 65535, 65535, 65535, 65535, 65535, 74, 65535, 112, 65535, 59, 65535,
+    82, 65535, 65535, 38, 65535, 65535, 66, 50, 111, 45, 65535, 65535, 77, 65535, 65535, 65535, 65535, 65535, 58,
+    65535, 110, 65535, 65535, 65535, 71, 65535, 65535, 65535, 65535, 44, 65535, 109, 65535, 65535, 65535, 62, 65535,
+    65535, 57, 65535, 65535, 65535, 65535, 108, 65535, 65535, 65535, 49, 65535, 65535, 43, 65535, 65535, 126, 65535,
+    107, 65535, 65535, 55, 65535, 65535, 65535, 65535, 65535, 65535, 125, 106, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 105, 65535, 65535, 65535, 65535, 65535, 65535, 52, 65535, 65535, 65535,
+    65535, 104, 65535, 65535, 65535, 65535, 65535, 35, 65535, 53, 65535, 65535, 65535, 103, 65535, 68, 65535, 65535,
+    65535, 65535, 65535, 40, 65535, 124, 102, 65535, 65535, 60, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -366,42 +368,41 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 10] = [
-    Variant::new(20, 4, 0x39602), Variant::new(267, 4, 0x4d823), Variant::new(779, 4, 0x4d823),
-    Variant::new(100, 3, 0x3a80d), Variant::new(18, 4, 0x39604), Variant::new(101, 3, 0x3a80d),
-    Variant::new(3091, 4, 0x35606), Variant::new(0, 3, 0x3a80d), Variant::new(5, 1, 0x35210),
-    Variant::new(1, 4, 0x39602),
+static VARIANT_SLOTS: [Variant; 12] = [
+    Variant::new(1, 5, 0x3a602), Variant::new(20, 4, 0x39602), Variant::new(5, 1, 0x35210),
+    Variant::new(1, 4, 0x39602), Variant::new(18, 4, 0x39604), Variant::new(267, 4, 0x4d823),
+    Variant::new(100, 3, 0x3a80d), Variant::new(3091, 4, 0x35606), Variant::new(779, 4, 0x4d823),
+    Variant::new(0, 3, 0x3a80d), Variant::new(14, 4, 0x49722), Variant::new(101, 3, 0x3a80d),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 8] = [
-    65534, 0, 65535, 0, 4, 0, 0, 65535,
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    2, 65534, 0, 0, 2, 0, 6, 2, 0, 65534, 10, 0, 0, 0, 5, 0,
 ];
-static VARIANT_ROWS: [u16; 10] = [
-    25, 45, 67, 35, 22, 37, 98, 1, 8, 3,
+static VARIANT_ROWS: [u16; 12] = [
+    4, 27, 9, 3, 24, 47, 37, 100, 69, 1, 19, 39,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 20] = [
-    Edge::new(99, 3, 4, 1, 255), Edge::new(97, 1, 2, 0, 255), Edge::new(1, 0, 1, 65535, 0),
-    Edge::new(102, 12, 14, 8, 255), Edge::new(116, 1, 16, 11, 255), Edge::new(101, 10, 11, 6, 255),
-    Edge::new(116, 12, 15, 9, 255), Edge::new(99, 12, 13, 7, 255), Edge::new(99, 1, 3, 65535, 7),
-    Edge::new(114, 3, 5, 2, 255), Edge::new(111, 10, 12, 65535, 8), Edge::new(115, 3, 6, 3, 255),
-    Edge::new(110, 1, 10, 65535, 1), Edge::new(100, 7, 9, 5, 255), Edge::new(119, 1, 18, 13, 255),
-    Edge::new(105, 1, 7, 65535, 2), Edge::new(117, 1, 17, 12, 255), Edge::new(99, 7, 8, 4, 255), Edge::EMPTY,
+static EDGES: [Edge; 17] = [
+    Edge::new(111, 10, 12, 8, 255), Edge::new(99, 1, 3, 65535, 7), Edge::new(110, 1, 10, 65535, 1),
+    Edge::new(115, 3, 6, 3, 255), Edge::new(101, 10, 11, 6, 255), Edge::new(119, 1, 15, 12, 255),
+    Edge::new(116, 1, 13, 10, 255), Edge::new(97, 1, 2, 0, 255), Edge::new(100, 7, 9, 5, 255),
+    Edge::new(1, 0, 1, 65535, 0), Edge::new(117, 1, 14, 11, 255), Edge::new(99, 3, 4, 1, 255),
+    Edge::new(114, 3, 5, 2, 255), Edge::new(105, 1, 7, 65535, 2), Edge::EMPTY, Edge::new(99, 7, 8, 4, 255),
     Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 16] = [
-    11, 0, 0, 0, 65533, 3, 65535, 12, 0, 0, 5, 0, 0, 0, 65535, 10,
+    65526, 0, 0, 4, 0, 0, 3, 65529, 0, 0, 0, 0, 65534, 0, 0, 3,
 ];
-static WORDED_ROWS: [Rule; 14] = [
+static WORDED_ROWS: [Rule; 13] = [
     Rule::new(1, 4, 0, 2, 65535), Rule::new(1, 4, 25, 1, 65535), Rule::new(1, 4, 66, 1, 65535),
     Rule::new(1, 4, 109, 1, 65535), Rule::new(1, 4, 157, 1, 65535), Rule::new(1, 4, 174, 2, 65535),
-    Rule::new(1, 4, 197, 2, 65535), Rule::new(1, 4, 220, 2, 65535), Rule::new(1, 4, 238, 2, 65535),
-    Rule::new(1, 4, 258, 2, 65535), Rule::new(1, 4, 275, 3, 65535), Rule::new(1, 4, 289, 2, 10),
-    Rule::new(1, 4, 312, 2, 65535), Rule::new(1, 4, 334, 2, 65535),
+    Rule::new(1, 4, 197, 2, 65535), Rule::new(1, 4, 220, 2, 65535), Rule::new(1, 5, 237, 3, 7),
+    Rule::new(1, 4, 256, 3, 65535), Rule::new(1, 4, 270, 2, 9), Rule::new(1, 4, 293, 2, 65535),
+    Rule::new(1, 4, 315, 2, 65535),
 ];
-static WORDINGS: [u8; 374] = *b"\
+static WORDINGS: [u8; 355] = *b"\
 \x17ambiguous column name: \x00\
 \x28cannot commit - no transaction is active\
 \x2acannot rollback - no transaction is active\
@@ -409,24 +410,24 @@ static WORDINGS: [u8; 374] = *b"\
 \x10incomplete input\
 \x06index \x0f already exists\
 \x06near \"\x0f\": syntax error\
-\x10no such column: \x00\
-\x12no such function: \x00\
 \x0fno such table: \x00\
+\x0fno such table: \x01.\x00\
 \x06table \x05 has \x00\
 \x06table \x0f already exists\
 \x14unrecognized token: \x00\
 \x26wrong number of arguments to function \x00\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 125] = [
+static META: [Meta; 127] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(0, 0x3a80d, 3, 0, 65535, 39, 0),
     Meta::new(1, 0x3a602, 0, 0, 65535, 22, 0),
     Meta::new(1, 0x39602, 4, 0, 65535, 22, 0),
+    Meta::new(1, 0x3a602, 5, 0, 65535, 22, 0),
     Meta::new(2, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(3, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(4, 0x236511, 0, 0, 65535, 125, 0),
@@ -440,7 +441,8 @@ static META: [Meta; 125] = [
     Meta::new(11, 0x4e823, 0, 0, 65535, 74, 0),
     Meta::new(12, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(13, 0x824a221, 0, 0, 65535, 28, 0),
-    Meta::new(14, 0x49722, 0, 0, 65535, 5, 0),
+    Meta::new(14, 0x4a722, 0, 0, 65535, 5, 0),
+    Meta::new(14, 0x49722, 4, 0, 65535, 5, 0),
     Meta::new(15, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(16, 0x3a801, 0, 0, 65535, 5, 2),
     Meta::new(17, 0x135315, 0, 0, 65535, 116, 0),
@@ -549,11 +551,12 @@ static META: [Meta; 125] = [
     Meta::new(10250, 0x455316, 0, 0, 65535, 11, 0),
     Meta::new(10506, 0x45a318, 0, 0, 65535, 130, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 125] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 127] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 SQLITE_OK\0\
 SQLITE_OK\0\
+SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 SQLITE_INTERNAL\0\
@@ -569,6 +572,7 @@ SQLITE_IOERR\0\
 SQLITE_CORRUPT\0\
 SQLITE_NOTFOUND\0\
 SQLITE_FULL\0\
+SQLITE_CANTOPEN\0\
 SQLITE_CANTOPEN\0\
 SQLITE_PROTOCOL\0\
 SQLITE_EMPTY\0\
@@ -678,21 +682,158 @@ SQLITE_IOERR_CODEC\0\
 SQLITE_IOERR_NOT_LEADER\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 126] = [
-    0, 10, 20, 33, 46, 62, 74, 87, 99, 111, 125, 138, 154, 171, 184, 199, 215, 227, 243, 259, 272, 286, 300, 314, 332,
-    348, 364, 378, 391, 403, 417, 430, 444, 458, 473, 484, 495, 507, 519, 546, 575, 596, 622, 647, 665, 685, 705, 731,
-    755, 772, 798, 823, 841, 860, 882, 903, 922, 947, 971, 995, 1017, 1046, 1077, 1099, 1119, 1144, 1163, 1184, 1205,
-    1230, 1259, 1277, 1302, 1326, 1345, 1370, 1397, 1414, 1439, 1462, 1487, 1513, 1533, 1559, 1581, 1605, 1634, 1653,
-    1679, 1699, 1724, 1744, 1767, 1787, 1811, 1832, 1857, 1876, 1903, 1930, 1950, 1981, 1999, 2018, 2041, 2062, 2083,
-    2104, 2124, 2142, 2168, 2186, 2211, 2233, 2252, 2270, 2296, 2323, 2352, 2370, 2393, 2414, 2434, 2453, 2477, 2506,
+static NAMES_AT: [u32; 128] = [
+    0, 10, 20, 33, 46, 59, 75, 87, 100, 112, 124, 138, 151, 167, 184, 197, 212, 228, 240, 256, 272, 288, 301, 315,
+    329, 343, 361, 377, 393, 407, 420, 432, 446, 459, 473, 487, 502, 513, 524, 536, 548, 575, 604, 625, 651, 676, 694,
+    714, 734, 760, 784, 801, 827, 852, 870, 889, 911, 932, 951, 976, 1000, 1024, 1046, 1075, 1106, 1128, 1148, 1173,
+    1192, 1213, 1234, 1259, 1288, 1306, 1331, 1355, 1374, 1399, 1426, 1443, 1468, 1491, 1516, 1542, 1562, 1588, 1610,
+    1634, 1663, 1682, 1708, 1728, 1753, 1773, 1796, 1816, 1840, 1861, 1886, 1905, 1932, 1959, 1979, 2010, 2028, 2047,
+    2070, 2091, 2112, 2133, 2153, 2171, 2197, 2215, 2240, 2262, 2281, 2299, 2325, 2352, 2381, 2399, 2422, 2443, 2463,
+    2482, 2506, 2535,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
-static TEXTS: Strings = Strings::new("", &[]);
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+\0\
+no such table: {schema}.{table}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 128] = [
+    0, 1, 2, 3, 4, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60,
+    61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88,
+    89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 113,
+    114, 115, 116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 127, 128, 129, 130, 131, 132, 133, 134, 135, 136,
+    137, 138, 139, 140, 141, 142, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153, 154, 155, 156, 157, 158,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 nothing is committed until an unfinished write statement on this connection ends; step that statement to completion and check its result\0\
 the statement is invalid or failed while running; see the error message, and roll back any open transaction, which may contain some of the statement's changes\0\
 the SQL has a syntax error, an unknown name, or a misplaced BEGIN or COMMIT; see the error message for details\0\
+the table does not exist, and in a transaction, a statement that reads a full-text table may keep its earlier changes; roll back, then create the table\0\
 a bug in SQLite or a VFS ended the statement, possibly during its commit; report the bug, and verify any write before retrying\0\
 the requested access mode for a new database file was denied; check the directory's permissions\0\
 a callback aborted the call, possibly after its write, or the transaction was rolled back; verify any write before retrying\0\
@@ -706,7 +847,8 @@ the file could not be read or written; verify any write before retrying\0\
 the database is corrupt; stop writing, restore or recover it, and verify the last write\0\
 the file control or table function is unknown; check its name\0\
 the disk or the database is full; free space and retry the transaction, but verify the write first if the process has crashed since the error\0\
-a file could not be opened, so nothing ran; check its path and permissions\0\
+a file could not be opened, and in a transaction, the statement's earlier changes may remain; roll back, then check the path and permissions\0\
+a file could not be opened; check its path and permissions\0\
 the WAL lock could not be acquired after many attempts; retry later, and check the log if this persists\0\
 SQLite does not use this code; treat the outcome as unknown\0\
 the schema changed repeatedly after the statement was prepared; prepare the statement again\0\
@@ -815,45 +957,45 @@ SQLite reported an I/O error related to a codec; see the error message for detai
 the dqlite node is not the leader; connect to the leader and retry\0\
 the dqlite leader stepped down during the write, which may still commit; find the new leader and verify the write before retrying\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 126] = [
-    0, 40, 177, 336, 447, 574, 670, 794, 901, 1005, 1150, 1299, 1432, 1599, 1671, 1759, 1821, 1963, 2038, 2142, 2202,
-    2294, 2452, 2528, 2587, 2765, 2863, 2914, 2985, 3104, 3179, 3244, 3315, 3359, 3428, 3467, 3628, 3677, 3848, 3906,
-    3970, 4024, 4157, 4252, 4321, 4449, 4488, 4554, 4604, 4703, 4758, 4836, 4901, 4987, 5072, 5184, 5243, 5314, 5381,
-    5443, 5483, 5582, 5647, 5711, 5824, 5955, 6084, 6234, 6302, 6369, 6500, 6555, 6664, 6750, 6853, 6914, 6988, 7059,
-    7165, 7266, 7351, 7402, 7480, 7564, 7686, 7755, 7883, 7973, 8050, 8167, 8310, 8452, 8537, 8662, 8792, 8862, 8938,
-    9095, 9263, 9349, 9463, 9561, 9644, 9767, 9843, 9944, 10068, 10140, 10243, 10316, 10436, 10515, 10598, 10695,
-    10804, 10926, 11040, 11118, 11198, 11272, 11354, 11468, 11591, 11712, 11779, 11909,
+static MESSAGES_AT: [u32; 128] = [
+    0, 40, 177, 336, 447, 599, 726, 822, 946, 1053, 1157, 1302, 1451, 1584, 1751, 1823, 1911, 1973, 2115, 2256, 2315,
+    2419, 2479, 2571, 2729, 2805, 2864, 3042, 3140, 3191, 3262, 3381, 3456, 3521, 3592, 3636, 3705, 3744, 3905, 3954,
+    4125, 4183, 4247, 4301, 4434, 4529, 4598, 4726, 4765, 4831, 4881, 4980, 5035, 5113, 5178, 5264, 5349, 5461, 5520,
+    5591, 5658, 5720, 5760, 5859, 5924, 5988, 6101, 6232, 6361, 6511, 6579, 6646, 6777, 6832, 6941, 7027, 7130, 7191,
+    7265, 7336, 7442, 7543, 7628, 7679, 7757, 7841, 7963, 8032, 8160, 8250, 8327, 8444, 8587, 8729, 8814, 8939, 9069,
+    9139, 9215, 9372, 9540, 9626, 9740, 9838, 9921, 10044, 10120, 10221, 10345, 10417, 10520, 10593, 10713, 10792,
+    10875, 10972, 11081, 11203, 11317, 11395, 11475, 11549, 11631, 11745, 11868, 11989, 12056, 12186,
 ];
 static NAME_SLOTS: [Slot; 120] = [
-    Slot::new(171, 12, 13), Slot::new(1811, 20, 94), Slot::new(1679, 19, 88), Slot::new(430, 13, 31),
-    Slot::new(1653, 25, 87), Slot::new(227, 15, 17), Slot::new(1302, 23, 72), Slot::new(647, 17, 43),
-    Slot::new(1230, 28, 69), Slot::new(823, 17, 51), Slot::new(903, 18, 55), Slot::new(1370, 26, 75),
-    Slot::new(1513, 19, 81), Slot::new(473, 10, 34), Slot::new(1581, 23, 84), Slot::new(46, 15, 4),
-    Slot::new(2296, 26, 116), Slot::new(2124, 17, 108), Slot::new(378, 12, 27), Slot::new(1259, 17, 70),
-    Slot::new(1605, 28, 85), Slot::new(1345, 24, 74), Slot::new(971, 23, 58), Slot::new(1699, 24, 89),
-    Slot::new(1119, 24, 64), Slot::new(2211, 21, 112), Slot::new(154, 16, 12), Slot::new(2186, 24, 111),
-    Slot::new(1832, 24, 95), Slot::new(1767, 19, 92), Slot::new(841, 18, 52), Slot::new(403, 13, 29),
-    Slot::new(184, 14, 14), Slot::new(215, 11, 16), Slot::new(1326, 18, 73), Slot::new(62, 11, 5),
-    Slot::new(1744, 22, 91), Slot::new(332, 15, 24), Slot::new(1099, 19, 63), Slot::new(575, 20, 40),
-    Slot::new(1487, 25, 80), Slot::new(1017, 28, 60), Slot::new(1462, 24, 79), Slot::new(1930, 19, 99),
-    Slot::new(138, 15, 11), Slot::new(995, 21, 59), Slot::new(2233, 18, 113), Slot::new(2142, 25, 109),
-    Slot::new(74, 12, 6), Slot::new(243, 15, 18), Slot::new(2453, 23, 123), Slot::new(2062, 20, 105),
-    Slot::new(199, 15, 15), Slot::new(2393, 20, 120), Slot::new(2041, 20, 104), Slot::new(1397, 16, 76),
-    Slot::new(1046, 30, 61), Slot::new(2370, 22, 119), Slot::new(1857, 18, 96), Slot::new(2168, 17, 110),
-    Slot::new(798, 24, 50), Slot::new(546, 28, 39), Slot::new(1077, 21, 62), Slot::new(444, 13, 32),
-    Slot::new(391, 11, 28), Slot::new(364, 13, 26), Slot::new(87, 11, 7), Slot::new(1950, 30, 100),
-    Slot::new(1634, 18, 86), Slot::new(125, 12, 10), Slot::new(314, 17, 23), Slot::new(111, 13, 9),
-    Slot::new(2352, 17, 118), Slot::new(705, 25, 46), Slot::new(458, 14, 33), Slot::new(1163, 20, 66),
-    Slot::new(1999, 18, 102), Slot::new(772, 25, 49), Slot::new(0, 9, 0), Slot::new(495, 11, 36),
-    Slot::new(596, 25, 41), Slot::new(922, 24, 56), Slot::new(665, 19, 44), Slot::new(755, 16, 48),
-    Slot::new(1787, 23, 93), Slot::new(1533, 25, 82), Slot::new(947, 23, 57), Slot::new(2083, 20, 106),
-    Slot::new(2477, 28, 124), Slot::new(2270, 25, 115), Slot::new(2434, 18, 122), Slot::new(882, 20, 54),
-    Slot::new(1144, 18, 65), Slot::new(1981, 17, 101), Slot::new(259, 12, 19), Slot::new(1876, 26, 97),
-    Slot::new(286, 13, 21), Slot::new(272, 13, 20), Slot::new(2104, 19, 107), Slot::new(1277, 24, 71),
-    Slot::new(2414, 19, 121), Slot::new(731, 23, 47), Slot::new(1205, 24, 68), Slot::new(417, 12, 30),
-    Slot::new(20, 12, 2), Slot::new(622, 24, 42), Slot::new(1724, 19, 90), Slot::new(860, 21, 53),
-    Slot::new(1559, 21, 83), Slot::new(2018, 22, 103), Slot::new(519, 26, 38), Slot::new(2323, 28, 117),
-    Slot::new(2252, 17, 114), Slot::new(1439, 22, 78), Slot::new(1414, 24, 77), Slot::new(0, 9, 0),
+    Slot::new(184, 12, 14), Slot::new(1840, 20, 96), Slot::new(1708, 19, 90), Slot::new(459, 13, 33),
+    Slot::new(1682, 25, 89), Slot::new(240, 15, 18), Slot::new(1331, 23, 74), Slot::new(676, 17, 45),
+    Slot::new(1259, 28, 71), Slot::new(852, 17, 53), Slot::new(932, 18, 57), Slot::new(1399, 26, 77),
+    Slot::new(1542, 19, 83), Slot::new(502, 10, 36), Slot::new(1610, 23, 86), Slot::new(59, 15, 5),
+    Slot::new(2325, 26, 118), Slot::new(2153, 17, 110), Slot::new(407, 12, 29), Slot::new(1288, 17, 72),
+    Slot::new(1634, 28, 87), Slot::new(1374, 24, 76), Slot::new(1000, 23, 60), Slot::new(1728, 24, 91),
+    Slot::new(1148, 24, 66), Slot::new(2240, 21, 114), Slot::new(167, 16, 13), Slot::new(2215, 24, 113),
+    Slot::new(1861, 24, 97), Slot::new(1796, 19, 94), Slot::new(870, 18, 54), Slot::new(432, 13, 31),
+    Slot::new(197, 14, 15), Slot::new(228, 11, 17), Slot::new(1355, 18, 75), Slot::new(75, 11, 6),
+    Slot::new(1773, 22, 93), Slot::new(361, 15, 26), Slot::new(1128, 19, 65), Slot::new(604, 20, 42),
+    Slot::new(1516, 25, 82), Slot::new(1046, 28, 62), Slot::new(1491, 24, 81), Slot::new(1959, 19, 101),
+    Slot::new(151, 15, 12), Slot::new(1024, 21, 61), Slot::new(2262, 18, 115), Slot::new(2171, 25, 111),
+    Slot::new(87, 12, 7), Slot::new(272, 15, 20), Slot::new(2482, 23, 125), Slot::new(2091, 20, 107),
+    Slot::new(212, 15, 16), Slot::new(2422, 20, 122), Slot::new(2070, 20, 106), Slot::new(1426, 16, 78),
+    Slot::new(1075, 30, 63), Slot::new(2399, 22, 121), Slot::new(1886, 18, 98), Slot::new(2197, 17, 112),
+    Slot::new(827, 24, 52), Slot::new(575, 28, 41), Slot::new(1106, 21, 64), Slot::new(473, 13, 34),
+    Slot::new(420, 11, 30), Slot::new(393, 13, 28), Slot::new(100, 11, 8), Slot::new(1979, 30, 102),
+    Slot::new(1663, 18, 88), Slot::new(138, 12, 11), Slot::new(343, 17, 25), Slot::new(124, 13, 10),
+    Slot::new(2381, 17, 120), Slot::new(734, 25, 48), Slot::new(487, 14, 35), Slot::new(1192, 20, 68),
+    Slot::new(2028, 18, 104), Slot::new(801, 25, 51), Slot::new(0, 9, 0), Slot::new(524, 11, 38),
+    Slot::new(625, 25, 43), Slot::new(951, 24, 58), Slot::new(694, 19, 46), Slot::new(784, 16, 50),
+    Slot::new(1816, 23, 95), Slot::new(1562, 25, 84), Slot::new(976, 23, 59), Slot::new(2112, 20, 108),
+    Slot::new(2506, 28, 126), Slot::new(2299, 25, 117), Slot::new(2463, 18, 124), Slot::new(911, 20, 56),
+    Slot::new(1173, 18, 67), Slot::new(2010, 17, 103), Slot::new(288, 12, 21), Slot::new(1905, 26, 99),
+    Slot::new(315, 13, 23), Slot::new(301, 13, 22), Slot::new(2133, 19, 109), Slot::new(1306, 24, 73),
+    Slot::new(2443, 19, 123), Slot::new(760, 23, 49), Slot::new(1234, 24, 70), Slot::new(446, 12, 32),
+    Slot::new(20, 12, 2), Slot::new(651, 24, 44), Slot::new(1753, 19, 92), Slot::new(889, 21, 55),
+    Slot::new(1588, 21, 85), Slot::new(2047, 22, 105), Slot::new(548, 26, 40), Slot::new(2352, 28, 119),
+    Slot::new(2281, 17, 116), Slot::new(1468, 22, 80), Slot::new(1443, 24, 79), Slot::new(0, 9, 0),
     Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
@@ -864,7 +1006,7 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     65535, 0, 5, 96, 64, 0, 102, 44, 101, 0, 48, 27,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };

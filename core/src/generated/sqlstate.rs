@@ -326,7 +326,7 @@ pub const NULL_VALUE_ELIMINATED_IN_SET_FUNCTION: Code = Code::new(DOMAIN, 503317
 pub const NUMERIC_VALUE_OUT_OF_RANGE: Code = Code::new(DOMAIN, 50331778);
 /// `inappropriate_access_mode_for_branch_transaction`: the access mode is invalid for a branch transaction; set the access mode on the root transaction.
 pub const INAPPROPRIATE_ACCESS_MODE_FOR_BRANCH_TRANSACTION: Code = Code::new(DOMAIN, 50331970);
-/// `connection_does_not_exist`: the connection is not open, so nothing was sent; reconnect.
+/// `connection_does_not_exist`: the connection is closed; reconnect, and verify any write that was in progress before retrying.
 pub const CONNECTION_DOES_NOT_EXIST: Code = Code::new(DOMAIN, 50332160);
 /// `e_r_e_prohibited_sql_statement_attempted`: an external routine used a prohibited statement; remove the statement.
 pub const E_R_E_PROHIBITED_SQL_STATEMENT_ATTEMPTED: Code = Code::new(DOMAIN, 50332163);
@@ -629,7 +629,7 @@ static SPARSE: [u64; 284] = [
     0x1000008000000000, 0x610e1080023560c, 0xa0002840023960d, 0x80004060023960d, 0xe00008000000000, 0x204038a0843641a,
     0xc00008000000000, 0x9060023960d, 0x1200133000239805, 0xa04038a0043541c, 0x150000239805, 0x2840023960d,
     0x810010400239602, 0x600008000000000, 0x2040023960d, 0x800133000239602, 0x4694a9d00023621a, 0x204018400235606,
-    0x8000000000, 0x800048600239602, 0x60004000041541c, 0x210010400239602, 0x1201010800239602, 0x2e08010400239602,
+    0x8000000000, 0x800048600239602, 0x60004000041641c, 0x210010400239602, 0x1201010800239602, 0x2e08010400239602,
     0xa10e10800239602, 0x4060023a801, 0x8000b040023960d, 0x4000b040023960d, 0x88000239707, 0x20800235606,
     0x18400235606, 0x9000023960d, 0x601010800239602, 0x38a08236811, 0xc0002840023930e, 0x20409040023960d,
     0x1004010800239602, 0xc00028a08236210, 0x20002840023960d, 0x40a0823a822, 0x1208010400239602, 0x20401080023560b,
@@ -727,7 +727,7 @@ static VARIANT_DISPLACEMENTS: [u16; 16] = [
 static VARIANT_ROWS: [u16; 20] = [
     6, 98, 31, 77, 162, 102, 134, 50, 67, 147, 191, 215, 48, 75, 66, 45, 85, 100, 37, 62,
 ];
-pub(crate) static VARIANTS: Variants = Variants {
+pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
@@ -752,7 +752,7 @@ static WORDINGS: [u8; 302] = *b"\
 \x2acould not obtain lock on row in relation \"\x01\"\
 \x2ccanceling statement due to statement timeout\
 ";
-pub(crate) static RULES: Rules = Rules {
+pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &EDGE_DISPLACEMENTS },
 };
@@ -922,7 +922,7 @@ static META: [Meta; 295] = [
     Meta::new(50331712, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(50331778, 0x239603, 0, 0, 65535, 34, 0),
     Meta::new(50331970, 0x23960d, 0, 0, 65535, 39, 0),
-    Meta::new(50332160, 0x41541c, 0, 0, 65535, 107, 0),
+    Meta::new(50332160, 0x41641c, 0, 0, 65535, 107, 0),
     Meta::new(50332163, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(50333058, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(50352322, 0x235606, 0, 0, 65535, 33, 0),
@@ -2696,7 +2696,7 @@ a query that must return one row returned several; narrow the query\0\
 an aggregate ignored null values; no action is needed if that was intended\0\
 a number is out of range for its type; use a smaller value or a wider type\0\
 the access mode is invalid for a branch transaction; set the access mode on the root transaction\0\
-the connection is not open, so nothing was sent; reconnect\0\
+the connection is closed; reconnect, and verify any write that was in progress before retrying\0\
 an external routine used a prohibited statement; remove the statement\0\
 a routine used a prohibited statement; remove the statement\0\
 the referenced row is missing, or other rows still reference this row; change the order of the writes\0\
@@ -2849,16 +2849,16 @@ static MESSAGES_AT: [u32; 296] = [
     8722, 8783, 8906, 9049, 9172, 9302, 9441, 9492, 9554, 9647, 9755, 9874, 9938, 9993, 10061, 10126, 10207, 10299,
     10345, 10408, 10501, 10623, 10699, 10756, 10818, 10918, 11002, 11090, 11201, 11287, 11343, 11403, 11470, 11530,
     11598, 11695, 11753, 11865, 11961, 12055, 12192, 12328, 12416, 12468, 12513, 12586, 12670, 12721, 12778, 12827,
-    12911, 13022, 13090, 13165, 13240, 13337, 13396, 13466, 13526, 13628, 13730, 13822, 13906, 13989, 14099, 14234,
-    14325, 14415, 14464, 14567, 14644, 14713, 14783, 14846, 14921, 14995, 15091, 15164, 15277, 15326, 15426, 15542,
-    15637, 15724, 15806, 15898, 15993, 16033, 16119, 16201, 16324, 16416, 16518, 16586, 16731, 16837, 16958, 17036,
-    17098, 17152, 17251, 17330, 17415, 17473, 17529, 17596, 17713, 17790, 17907, 17973, 18031, 18099, 18172, 18223,
-    18305, 18367, 18459, 18560, 18686, 18830, 18911, 18991, 19063, 19135, 19193, 19275, 19360, 19424, 19495, 19554,
-    19623, 19725, 19800, 19898, 19993, 20066, 20142, 20198, 20273, 20335, 20407, 20494, 20561, 20605, 20697, 20749,
-    20822, 20883, 20973, 21060, 21105, 21165, 21237, 21305, 21363, 21426, 21506, 21576, 21660, 21753, 21803, 21862,
-    21925, 22006, 22092, 22162, 22227, 22310, 22362, 22433, 22500, 22553, 22616, 22693, 22772, 22859, 22916, 22999,
-    23057, 23133, 23235, 23294, 23360, 23454, 23515, 23604, 23662, 23805, 23878, 23986, 24051, 24110, 24176, 24242,
-    24349, 24417, 24534, 24585, 24637,
+    12911, 13022, 13090, 13165, 13240, 13337, 13432, 13502, 13562, 13664, 13766, 13858, 13942, 14025, 14135, 14270,
+    14361, 14451, 14500, 14603, 14680, 14749, 14819, 14882, 14957, 15031, 15127, 15200, 15313, 15362, 15462, 15578,
+    15673, 15760, 15842, 15934, 16029, 16069, 16155, 16237, 16360, 16452, 16554, 16622, 16767, 16873, 16994, 17072,
+    17134, 17188, 17287, 17366, 17451, 17509, 17565, 17632, 17749, 17826, 17943, 18009, 18067, 18135, 18208, 18259,
+    18341, 18403, 18495, 18596, 18722, 18866, 18947, 19027, 19099, 19171, 19229, 19311, 19396, 19460, 19531, 19590,
+    19659, 19761, 19836, 19934, 20029, 20102, 20178, 20234, 20309, 20371, 20443, 20530, 20597, 20641, 20733, 20785,
+    20858, 20919, 21009, 21096, 21141, 21201, 21273, 21341, 21399, 21462, 21542, 21612, 21696, 21789, 21839, 21898,
+    21961, 22042, 22128, 22198, 22263, 22346, 22398, 22469, 22536, 22589, 22652, 22729, 22808, 22895, 22952, 23035,
+    23093, 23169, 23271, 23330, 23396, 23490, 23551, 23640, 23698, 23841, 23914, 24022, 24087, 24146, 24212, 24278,
+    24385, 24453, 24570, 24621, 24673,
 ];
 static NAME_SLOTS: [Slot; 1109] = [
     Slot::new(10779, 5, 69), Slot::new(8284, 5, 19), Slot::new(18321, 28, 205), Slot::new(16058, 31, 168),
@@ -3218,7 +3218,7 @@ static ALIAS_ROWS: [u16; 799] = [
     281, 282, 282, 282, 283, 283, 283, 284, 284, 284, 285, 285, 285, 286, 286, 286, 287, 287, 287, 288, 288, 288, 289,
     289, 289, 290, 291, 291, 291, 292, 293, 293, 293, 294, 294, 294,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 4, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x776797606ce065f1, shift: 54, homes: 1023, displacements: &NAME_DISPLACEMENTS },
 };

@@ -234,7 +234,7 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
 
 static DENSE: [u32; 106] = [
     0x0, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a,
-    0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x329221, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a,
+    0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32a221, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a,
     0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a,
     0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a,
     0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a, 0x32970a,
@@ -266,7 +266,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-pub(crate) static RULES: Rules = Rules::EMPTY;
+pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 105] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -286,7 +286,7 @@ static META: [Meta; 105] = [
     Meta::new(14, 0x32970a, 0, 0, 65535, 103, 0),
     Meta::new(15, 0x32970a, 0, 0, 65535, 103, 0),
     Meta::new(16, 0x32970a, 0, 0, 65535, 103, 0),
-    Meta::new(17, 0x329221, 0, 0, 65535, 12, 0),
+    Meta::new(17, 0x32a221, 0, 0, 65535, 12, 0),
     Meta::new(18, 0x32970a, 0, 0, 65535, 103, 0),
     Meta::new(19, 0x32970a, 0, 0, 65535, 103, 0),
     Meta::new(20, 0x32970a, 0, 0, 65535, 103, 0),
@@ -690,7 +690,7 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
 static ALIAS_ROWS: [u16; 28] = [
     2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 25, 26, 27, 28, 62, 79,
 ];
-pub(crate) static NAME_INDEX: NameIndex = NameIndex {
+pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
     perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 57, homes: 127, displacements: &NAME_DISPLACEMENTS },
 };
