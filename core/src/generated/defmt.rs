@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 433, 558, 583, 624, 879, 932, 985, 1023, 1098, 1119, 1219, 1268, 1302, 1327, 1431, 1740, 1761, 1781, 1862, 1898, 2106, 2401, 2401, 2401, 2401, 2719, 2824, 2890, 2933, 2955, 2981, 3210, 3286, 3391, 3423, 3487, 3496, 3570, 3570, 3570, 3804, 3819, 3819, 3835];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 433, 560, 585, 627, 882, 935, 988, 1026, 1101, 1122, 1222, 1271, 1305, 1330, 1434, 1743, 1764, 1784, 1865, 1901, 2109, 2404, 2404, 2404, 2404, 2722, 2827, 2893, 2936, 2958, 2984, 3213, 3289, 3394, 3426, 3490, 3499, 3573, 3573, 3573, 3807, 3822, 3822, 3838];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -450,6 +450,7 @@ sqlite:0 SQLITE_OK|\
 sqlite:0 SQLITE_OK|\
 sqlite:1 SQLITE_ERROR|\
 sqlite:1 SQLITE_ERROR|\
+sqlite:1 SQLITE_ERROR|\
 sqlite:2 SQLITE_INTERNAL|\
 sqlite:3 SQLITE_PERM|\
 sqlite:4 SQLITE_ABORT|\
@@ -463,6 +464,7 @@ sqlite:10 SQLITE_IOERR|\
 sqlite:11 SQLITE_CORRUPT|\
 sqlite:12 SQLITE_NOTFOUND|\
 sqlite:13 SQLITE_FULL|\
+sqlite:14 SQLITE_CANTOPEN|\
 sqlite:14 SQLITE_CANTOPEN|\
 sqlite:15 SQLITE_PROTOCOL|\
 sqlite:16 SQLITE_EMPTY|\
@@ -612,6 +614,7 @@ nats:12 NATS_NOT_PERMITTED|\
 nats:13 NATS_NOT_FOUND|\
 nats:14 NATS_ADDRESS_MISSING|\
 nats:15 NATS_INVALID_SUBJECT|\
+nats:16 NATS_INVALID_ARG|\
 nats:16 NATS_INVALID_ARG|\
 nats:17 NATS_INVALID_SUBSCRIPTION|\
 nats:18 NATS_INVALID_TIMEOUT|\

@@ -94,7 +94,11 @@ const ERRNO: u8 = Domain::ERRNO.number();
 #[cfg(any(test, not(target_pointer_width = "64")))]
 #[inline]
 fn in_domain<const NUMBER: u8>(status: Status) -> Verdict {
-    in_any_domain(Status::from_parts(Domain::new(NUMBER), status.details(), status.native()))
+    in_any_domain(Status::from_parts(
+        Domain::new(NUMBER),
+        status.details(),
+        status.native(),
+    ))
 }
 
 #[cfg(test)]
@@ -110,7 +114,11 @@ mod tests {
                     let status = Status::from_parts(table.domain(), byte.into(), native);
                     let verdict = in_any_domain(status);
                     assert_eq!(function_for(table.domain())(status), verdict, "{status}");
-                    assert_eq!(table.verdict_in(native, status.context_number()), verdict, "{status}");
+                    assert_eq!(
+                        table.verdict_in(native, status.context_number()),
+                        verdict,
+                        "{status}"
+                    );
                 }
             }
         }

@@ -180,7 +180,9 @@ impl RowIndex {
     pub(crate) const fn base(&self, native: i32) -> Option<u16> {
         let index = self.index;
         let (rows, at) = match index.slot(native) {
-            Some(slot) if slot < index.sparse.len() && residue(index.sparse[slot], native) >> 32 == 0 => {
+            Some(slot)
+                if slot < index.sparse.len() && residue(index.sparse[slot], native) >> 32 == 0 =>
+            {
                 (self.sparse, slot)
             }
             _ if native & index.mask == native => (self.dense, index.dense_index(native)),

@@ -278,8 +278,14 @@ fn csv_table_and_its_c_header_return_the_same_verdicts() {
         "#include <derrno/lookup.h>\n{}",
         derrno_codes::codegen::c::lookup(&derrno_tests::c::sources(), domain)
     );
-    let header = derrno_codes::codegen::c::system_header(&derrno_tests::c::sources(), domain.name, &[domain], "", &lookup)
-        .expect("distinct names");
+    let header = derrno_codes::codegen::c::system_header(
+        &derrno_tests::c::sources(),
+        domain.name,
+        &[domain],
+        "",
+        &lookup,
+    )
+    .expect("distinct names");
     std::fs::write(out.join("every.h"), header).expect("the file can be written");
     let numbers: Vec<String> = near.iter().map(|native| format!("{native}ll")).collect();
     let program = format!(

@@ -392,7 +392,8 @@ fn adapters_stay_within_their_limits() {
             let worst = *costs.iter().max().expect("a group has calls");
             [costs.iter().sum::<u64>() / costs.len() as u64, worst]
         });
-        table += &format!("| {label} | {mean} | {worst} | {limit} | {copy_mean} | {copy_worst} |\n");
+        table +=
+            &format!("| {label} | {mean} | {worst} | {limit} | {copy_mean} | {copy_worst} |\n");
         let percent = if limit > WITH_SECOND_LOOKUP {
             VENDORED_PERCENT
         } else {

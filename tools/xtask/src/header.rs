@@ -32,7 +32,10 @@ pub(crate) fn files(data: &Data) -> Vec<(String, String)> {
             .iter()
             .filter(|domain| domain.system == system)
             .collect();
-        let lookups: String = domains.iter().map(|domain| c::lookup(&sources, domain)).collect();
+        let lookups: String = domains
+            .iter()
+            .map(|domain| c::lookup(&sources, domain))
+            .collect();
         let lookups = format!("#include <derrno/lookup.h>\n{lookups}");
         let mut declarations = declarations(system);
         match system {

@@ -176,8 +176,15 @@ fn a_new_row_changes_few_lines_of_the_combined_table() {
     let generate = |name: &str, rows: &str| {
         let directory = copy_of_data(name);
         let (codes, settings) = (codes(rows), documented("toml"));
-        add_valve(&directory, &[("codes.csv", &codes), ("system.toml", &settings)]);
-        xtask::generate(&directory).ok().unwrap().write(&directory).unwrap();
+        add_valve(
+            &directory,
+            &[("codes.csv", &codes), ("system.toml", &settings)],
+        );
+        xtask::generate(&directory)
+            .ok()
+            .unwrap()
+            .write(&directory)
+            .unwrap();
         fs::read_to_string(directory.join("core/src/generated/all.rs")).unwrap()
     };
     // The last row doubles the region of a large domain, which moves the smaller ones.

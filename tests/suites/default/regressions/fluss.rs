@@ -47,8 +47,14 @@ fn client_error_is_identified_by_its_text() {
 /// The coordinator's ZooKeeper client resends a create, whatever the Fluss client does.
 #[test]
 fn a_create_that_was_sent_once_can_report_its_own_node() {
-    for code in [fluss::DATABASE_ALREADY_EXIST, fluss::PARTITION_ALREADY_EXISTS] {
+    for code in [
+        fluss::DATABASE_ALREADY_EXIST,
+        fluss::PARTITION_ALREADY_EXISTS,
+    ] {
         let status = fluss::from_client(code.native(), "");
-        in_doubt(status.with_facts(derrno::Facts::SENT_ONCE), Kind::ALREADY_EXISTS);
+        in_doubt(
+            status.with_facts(derrno::Facts::SENT_ONCE),
+            Kind::ALREADY_EXISTS,
+        );
     }
 }

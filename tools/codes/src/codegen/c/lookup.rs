@@ -73,7 +73,10 @@ pub fn lookup(sources: &Sources, domain: &Definition) -> String {
             ("function", &lookup_name(domain)),
             ("arrays", &body),
             ("index", &fields),
-            ("body", &sources.template(probes, &[("call", call), ("primary", &primary)])),
+            (
+                "body",
+                &sources.template(probes, &[("call", call), ("primary", &primary)]),
+            ),
         ],
     )
 }

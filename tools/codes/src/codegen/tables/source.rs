@@ -553,7 +553,14 @@ pub fn combined_source(domains: &[Definition]) -> String {
     // One new row can move most regions, so the slots themselves are filled at compile time.
     let numbers = Vec::from_iter(&all.numbers);
     let runs = numbers.chunk_by(|a, b| (a.0, a.1.wrapping_add(1)) == **b);
-    let run = |run: &[&(u8, i32)]| format!("    ({}, {}, {}),\n", run[0].0, run[0].1, run[run.len() - 1].1);
+    let run = |run: &[&(u8, i32)]| {
+        format!(
+            "    ({}, {}, {}),\n",
+            run[0].0,
+            run[0].1,
+            run[run.len() - 1].1
+        )
+    };
     format!(
         "use crate::table::parts::Region;\n\n\
          /// The number of slots.\npub(crate) const LEN: usize = {};\n\n\
@@ -562,8 +569,11 @@ pub fn combined_source(domains: &[Definition]) -> String {
          // This is a constant so that the region of a constant domain is known in other crates.\n",
         all.codes.len(),
         runs.map(run).collect::<String>()
-    ) + &array("pub(crate) const DOMAINS", "Region", all.domains.iter().map(region))
-        + &delegated(domains, &all)
+    ) + &array(
+        "pub(crate) const DOMAINS",
+        "Region",
+        all.domains.iter().map(region),
+    ) + &delegated(domains, &all)
 }
 
 /// Generates `classify_in_domain`, the fallback lookup for domains that the combined table does not
