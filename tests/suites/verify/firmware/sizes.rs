@@ -304,11 +304,11 @@ fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
 #[test]
 fn an_adapter_links_only_the_tables_that_it_can_return() {
     let adapters: [(&str, &[&str], u64); 5] = [
-        ("dqlite", &["dqlite", "errno", "raft", "sqlite"], 99_000),
-        ("nats", &["jetstream", "nats"], 99_000),
-        ("zookeeper", &["errno", "zookeeper"], 99_000),
-        ("fluss", &["fluss"], 99_000),
-        ("fauna", &["fauna"], 99_000),
+        ("dqlite", &["dqlite", "errno", "raft", "sqlite"], 17_000),
+        ("nats", &["jetstream", "nats"], 8_500),
+        ("zookeeper", &["errno", "zookeeper"], 5_300),
+        ("fluss", &["fluss"], 4_900),
+        ("fauna", &["fauna"], 6_300),
     ];
     for board in &BOARDS {
         let program = |name: &str| Elf::read(&board.build().join(format!("size-{name}")));
