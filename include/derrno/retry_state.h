@@ -49,7 +49,7 @@ enum derrno_verification {
 
 // Stops retries while a server fails more than about one request in ten, so that a crowd of clients
 // cannot keep it overloaded. A budget also makes requests give up during an outage, so use one only
-// if the server has many clients. This is gRPC's retry throttle; see docs/RETRY.md.
+// if the server has many clients. This is gRPC's retry throttle.
 //
 // A zero-initialized budget is ready to use, and threads may share it.
 struct derrno_budget {

@@ -49,10 +49,11 @@ pub const fn from_node(rc: i32) -> Status {
 #[inline(always)]
 #[must_use]
 pub fn from_failure(number: i32, message: impl AsRef<[u8]>) -> Status {
-    in_three_domains(match RULES.root(number) {
+    let status = match RULES.root(number) {
         Some(root) => from_message(number, root, message),
         None => from_number(number, false),
-    })
+    };
+    one_of(status, [DOMAIN, Domain::RAFT], Domain::SQLITE)
 }
 
 #[inline(never)]
@@ -71,15 +72,15 @@ fn from_message(number: i32, root: &Edge, message: impl AsRef<[u8]>) -> Status {
     }
 }
 
-/// Returns the same status, in a way that shows the compiler that it is dqlite's, SQLite's or
-/// raft's and has no facts. Firmware then links no other domain for `verdict()`.
+/// Returns the same status, in a way that shows the compiler that it is in one of these domains and
+/// has no facts. Firmware then links no other domain for `verdict()`.
 #[inline(always)]
-const fn in_three_domains(status: Status) -> Status {
+fn one_of(status: Status, [first, second]: [Domain; 2], last: Domain) -> Status {
     let domain = match status.table_domain() {
         _ if cfg!(target_pointer_width = "64") => return status,
-        DOMAIN => DOMAIN,
-        Domain::RAFT => Domain::RAFT,
-        _ => Domain::SQLITE,
+        domain if domain == first => first,
+        domain if domain == second => second,
+        _ => last,
     };
     Status::from_parts(domain, status.without_facts().details(), status.native())
 }
@@ -162,10 +163,9 @@ static SQLITE_SUCCESSES: LowNumbers = low_numbers!(|number| sqlite::classify(num
 pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>) -> Status {
     match (rv, i32::try_from(failure_code), message) {
         (0, ..) => Status::from_code(OK),
-        (RECEIVED_FAILURE, Ok(0), Some(message)) => match find_cleared_number(message) {
-            Some(rule) => rule.status(DOMAIN),
-            None => crate::no_response(),
-        },
+        (RECEIVED_FAILURE, Ok(0), Some(message)) => {
+            one_of(from_cleared_number(message), [DOMAIN, DOMAIN], Domain::ERRNO)
+        }
         (RECEIVED_FAILURE, Ok(number), Some(message)) => from_failure(number, message),
         _ => crate::no_response(),
     }
@@ -173,8 +173,11 @@ pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>
 
 /// The caller clears the number before each request, so 0 is a response only with a known message.
 #[inline(never)]
-fn find_cleared_number(message: impl AsRef<[u8]>) -> Option<Rule> {
-    RULES.find(0, &message)
+fn from_cleared_number(message: impl AsRef<[u8]>) -> Status {
+    match RULES.find(0, &message) {
+        Some(rule) => rule.status(DOMAIN),
+        None => crate::no_response(),
+    }
 }
 
 /// Returns the code of a status whose number both dqlite's and SQLite's tables describe.

@@ -69,11 +69,10 @@ impl Variants {
     #[inline]
     pub(crate) const fn find(&self, native: i32, context: u16) -> Option<(usize, Verdict)> {
         let slot = self.perfect.slot(Variant::key(native, context));
-        let Some(last) = self.slots.len().checked_sub(1) else {
+        if slot >= self.slots.len() {
             return None;
-        };
-        // Clamping avoids a branch that would be mispredicted.
-        let variant = self.slots[if slot < last { slot } else { last }];
+        }
+        let variant = self.slots[slot];
         if context != 0 && variant.context == context && variant.native == native {
             Some((slot, Verdict::from_bits(variant.verdict)))
         } else {

@@ -33,7 +33,7 @@ static void not_stored(jsCtx *context, jsPubAckErr *error, void *closure) {
 static void reply_with_a_wrong_type(natsConnection *connection, natsSubscription *subscription,
                                     natsMsg *request, void *closure) {
     (void)subscription, (void)closure;
-    must(natsConnection_PublishString(connection, natsMsg_GetReply(request), "{\"stream\":1}"));
+    must(natsConnection_PublishString(connection, natsMsg_GetReply(request), "{\"error\":1}"));
     natsMsg_Destroy(request);
 }
 

@@ -22,7 +22,7 @@ static void run(const char *what, sqlite3 *db, const char *sql) {
 // Runs a statement that fails, and reports whether COMMIT then stores any of its rows.
 static void keep_rows(const char *what, sqlite3 *db, const char *sql, bool may_open_files) {
     struct rlimit usual, limit;
-    sqlite3_exec(db, "DELETE FROM kept; BEGIN; INSERT INTO t VALUES (NULL)", NULL, NULL, NULL);
+    sqlite3_exec(db, "DELETE FROM kept; BEGIN; DELETE FROM exact", NULL, NULL, NULL);
     getrlimit(RLIMIT_NOFILE, &usual);
     limit = usual;
     if (!may_open_files) limit.rlim_cur = 0;
