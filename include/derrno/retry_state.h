@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
 // The retry loop's state machine, which has no clock, lock or sleep of its own. Most programs use
-// it through DERRNO_RETRY() or derrno_retry_poll(), in <derrno/retry.h>.
+// it through DERRNO_RETRY() or derrno_retry_poll().
 #ifndef DERRNO_RETRY_STATE_H
 #define DERRNO_RETRY_STATE_H
 
