@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Builds the book, and fails if a link or an anchor in it is broken. Usage: build.py MDBOOK OUTPUT
+"""Builds the book. Usage: build.py MDBOOK OUTPUT
 
 Each entry of SUMMARY.md is a Markdown page anywhere in the repository, a header, or a directory of
 headers. A header becomes a page of the API reference. Any other file or directory that a chapter
@@ -7,7 +7,6 @@ links to is published as a plain page.
 """
 
 import html
-import html.parser
 import os
 import re
 import shutil
@@ -242,29 +241,6 @@ class Book:
         write(self.source / "SUMMARY.md", "\n".join(lines) + "\n")
 
 
-class Page(html.parser.HTMLParser):
-    """The anchors and the links of a built page."""
-
-    def __init__(self, path):
-        super().__init__()
-        self.anchors, self.links = {""}, []
-        self.feed(path.read_text())
-
-    def handle_starttag(self, tag, attrs):
-        self.anchors.update(value for name, value in attrs if name == "id")
-        self.links.extend(value for name, value in attrs if name in ("href", "src"))
-
-
-def broken_links(output):
-    pages = {path: Page(path) for path in output.rglob("*.html")}
-    for path, page in pages.items():
-        for url in map(urlsplit, page.links):
-            target = (path.parent / unquote(url.path)).resolve() if url.path else path
-            anchors = pages[target].anchors if target in pages else {""}
-            if not url.scheme and not (target.is_file() and unquote(url.fragment) in anchors):
-                yield f"{path.relative_to(output)}: the link {url.geturl()} is broken"
-
-
 if __name__ == "__main__":
     if len(sys.argv) != 3:
         sys.exit(__doc__)
@@ -277,4 +253,3 @@ if __name__ == "__main__":
             check=True,
             env=os.environ | {"MDBOOK_LOG": "warn"},
         )
-    sys.exit("\n".join(broken_links(output)) or None)

@@ -14,19 +14,27 @@ TEST = env -u MAKEFLAGS -u MAKELEVEL $(CARGO) test --no-fail-fast
 LIVE_THREADS ?= 6
 LIVE = $(TEST) --test live -- --test-threads=$(LIVE_THREADS)
 
+# The arguments of grep for the sources that rustfmt does not cover. Hand-written lines have at most 100 columns.
+C_AND_PYTHON = $(patsubst %,--include='*.%',c h cpp hpp py pyi) --exclude-dir=target --exclude-dir=build \
+	benches bindings docs examples ffi include systems tests tools
+
 test: setup-test ## run `cargo test`, the lints, and the tests for C, C++, Python, one board, dqlite, NATS and ZooKeeper
 	$(CARGO) fmt --all --check
+	! grep -rL "do not edit" $(C_AND_PYTHON) | LC_ALL=C.UTF-8 xargs grep -nE '^.{101}'
 	$(CARGO) clippy -q --workspace --all-targets --all-features -- -D warnings
 	RUSTDOCFLAGS="-D warnings" $(CARGO) doc -q --workspace --no-deps --all-features
 	$(TEST)
 	$(TEST) $(TEST_SUITES:%=--test=%)
 	$(LIVE) $(TEST_SYSTEMS:%=systems::%::)
 
+LYCHEE = $(BUILD)/conda/bin/lychee --offline --include-fragments --no-progress
+
 # Every step runs even if an earlier one fails, so that one long run shows all failures. `cargo test` already
 # finds stale files; the check here shows that the generator builds without the tables that it writes.
 verify: setup-verify ## run all other tests: other servers, upstream checks, all boards, packaging
 	$(CARGO) xtask generate --check
 	$(BUILD)/conda/bin/actionlint .github/workflows/*.yml
+	$(LYCHEE) $$(git ls-files '*.md')
 	$(BUILD)/conda/bin/cargo-deny --log-level error --workspace --all-features check licenses bans sources
 	failed=; suites=$$($(VERIFY_SUITES)) && test -n "$$suites" || exit; \
 	$(TEST) $$suites || failed="$$failed suites"; \
@@ -95,11 +103,11 @@ $(BUILD)/printers/done: systems/packages.toml | $(PYTHON)/done
 	touch $@
 
 # These tools are installed as prebuilt binaries, because they would take minutes to compile.
-$(BUILD)/conda/done:
+$(BUILD)/conda/done: tests/setup/conda.txt
 	@command -v micromamba > /dev/null || \
 		{ echo "mdBook and the linters come from conda-forge: install micromamba (see mamba.readthedocs.io) and put it on the PATH" >&2; exit 1; }
 	rm -rf $(@D)
-	micromamba create -y -q -p $(abspath $(@D)) -c conda-forge actionlint==1.7.12 cargo-deny==0.19.0 mdbook==0.5.2
+	micromamba create -y -q -p $(abspath $(@D)) -c conda-forge --file $<
 	touch $@
 
 $(TOOLS)/bin/defmt-print:

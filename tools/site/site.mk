@@ -10,3 +10,4 @@ site: $(BUILD)/conda/done ## build the code catalog and the book as a static sit
 		$(CROSS_CARGO) $(WASM) rustc -q -p derrno-site --lib --crate-type cdylib --release --locked
 	$(CARGO) run -q -p derrno-site --bin derrno-site $(BUILD)/site $(BUILD)/browser/$(WASM)/release/derrno_site.wasm
 	docs/build.py $(BUILD)/conda/bin/mdbook $(BUILD)/site/book
+	$(LYCHEE) '$(BUILD)/site/book/**/*.html'
