@@ -19,7 +19,7 @@ from fauna import fql
 from fauna.client import Client
 from fauna.errors import FaunaError
 from fauna.query import EventSource
-from process import TIMEOUT, refusing
+from process import TIMEOUT, child, refusing
 
 LONG = timedelta(seconds=TIMEOUT)
 STATS = {
@@ -147,7 +147,7 @@ ALLOWED = {
     for row in table("allowed.csv")
     if row["upstream"] == "fauna (PyPI)"
 }
-node = subprocess.Popen(
+node = child(
     ["node", pathlib.Path(__file__).with_name("driver.js")],
     stdin=subprocess.PIPE,
     stdout=subprocess.PIPE,

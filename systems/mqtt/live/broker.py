@@ -125,7 +125,7 @@ def start():
         capture_output=True,
     )
     log = (HOME / "broker.log").open("w")
-    broker = subprocess.Popen(
+    broker = process.child(
         [*process.server("usr/sbin/mosquitto"), "-c", HOME / "broker.conf"], stdout=log, stderr=log
     )
     process.until("mosquitto listens", lambda: socket.create_connection(("127.0.0.1", PORT)))

@@ -12,7 +12,8 @@ import derrno
 import scenario
 import nats
 import nats.micro
-from link import PLAIN, STORE, Link, Proxy, refused, until
+from link import PLAIN, STORE, Link, refused, relay_to, until
+from relay import REQUESTS, RESPONSES
 from nats.js.api import ObjectMeta
 from nats.micro.request import ServiceError
 from process import CURRENT, TIMEOUT
@@ -142,33 +143,33 @@ async def basics():
 
 async def links():
     """Provokes errors with connections that break or stop responding."""
-    async with Proxy(FULL) as proxy:
+    with relay_to(FULL) as relay:
         nc = await connect(
-            port=proxy.port, reconnect_time_wait=0.2, pending_size=100, max_reconnect_attempts=-1
+            port=relay.port, reconnect_time_wait=0.2, pending_size=100, max_reconnect_attempts=-1
         )
-        proxy.down = False
+        relay.discarding = {RESPONSES}
         await fails("flush without a response", nc.flush(0.1))
-        proxy.server.close()
-        proxy.cut()
+        relay.close()
+        relay.cut()
         await expect_error("connection that was cut", nats.errors.UnexpectedEOF)
         await until("the client reconnects", lambda: nc.is_reconnecting)
         await fails("drain while reconnecting", nc.drain())
         await fails("publish over the buffer while reconnecting", nc.publish("a", b"x" * 200))
         await nc.close()
-    async with Proxy(FULL) as proxy:
+    with relay_to(FULL) as relay:
         nc = await connect(
-            port=proxy.port, allow_reconnect=False, ping_interval=0.1, max_outstanding_pings=1
+            port=relay.port, allow_reconnect=False, ping_interval=0.1, max_outstanding_pings=1
         )
-        proxy.down = False
+        relay.discarding = {RESPONSES}
         await until("the connection is closed", lambda: nc.is_closed)
         raised("unanswered client pings", nc.last_error)
-    async with Proxy(IMPATIENT) as proxy:
-        nc = await connect(port=proxy.port, allow_reconnect=False)
-        proxy.up = False
+    with relay_to(IMPATIENT) as relay:
+        nc = await connect(port=relay.port, allow_reconnect=False)
+        relay.discarding = {REQUESTS}
         await until("the connection is closed", lambda: nc.is_closed)
         raised("unanswered server pings", nc.last_error)
-    async with Proxy(FULL) as proxy:
-        nc, other = await connect(port=proxy.port), await connect()
+    with relay_to(FULL) as relay:
+        nc, other = await connect(port=relay.port), await connect()
         await other.jetstream(timeout=TIMEOUT).add_stream(
             name="GAP", subjects=["gap"], storage="memory"
         )
@@ -177,10 +178,10 @@ async def links():
         )
         await other.jetstream(timeout=TIMEOUT).publish("gap")
         await sub.next_msg(TIMEOUT)
-        proxy.down = False
+        relay.discarding = {RESPONSES}
         await other.jetstream(timeout=TIMEOUT).publish("gap", b"second")
-        await until("the second message is lost", lambda: b"second" in proxy.dropped["down"])
-        proxy.down = True
+        await until("the message is lost", lambda: b"second" in relay.discarded[RESPONSES])
+        relay.discarding = set()
         await expect_error(
             "message lost before a heartbeat", nats.js.errors.ConsumerSequenceMismatchError
         )

@@ -18,7 +18,8 @@ import derrno
 import scenario
 import nats
 import nats.micro
-from link import NARROW, READER, STORE, Link, Proxy, refused, until
+from link import NARROW, READER, STORE, Link, refused, relay_to, until
+from relay import REQUESTS, RESPONSES
 from nats.micro.request import ServiceError
 from nats.js.errors import NotFoundError
 from process import TIMEOUT
@@ -128,18 +129,18 @@ async def provoked(port, stream, applied, provoke, *arguments):
 
 async def reply_lost(subject, way):
     """Drops traffic in one direction, so that either the publish or its reply is lost."""
-    async with Proxy(PORT) as proxy:
-        nc = await connect(port=proxy.port)
-        setattr(proxy, way, False)
+    with relay_to(PORT) as relay:
+        nc = await connect(port=relay.port)
+        relay.discarding = {way}
         code = await caught(nc.jetstream().publish(subject, timeout=0.3))
         await nc.close()
         return code
 
 
 async def flush_lost(subject, way):
-    async with Proxy(PORT) as proxy:
-        nc = await connect(port=proxy.port)
-        setattr(proxy, way, False)
+    with relay_to(PORT) as relay:
+        nc = await connect(port=relay.port)
+        relay.discarding = {way}
         await nc.publish(subject)
         code = await caught(nc.flush(0.3))
         await nc.close()
@@ -148,14 +149,14 @@ async def flush_lost(subject, way):
 
 async def link_cut(subject, way):
     """Closes the connection after the published message or its acknowledgement has been dropped."""
-    async with Proxy(PORT) as proxy:
+    with relay_to(PORT) as relay:
         heard = asyncio.Queue()
-        nc = await connect(port=proxy.port, error_cb=heard.put, allow_reconnect=False)
-        setattr(proxy, way, False)
+        nc = await connect(port=relay.port, error_cb=heard.put, allow_reconnect=False)
+        relay.discarding = {way}
         publish = asyncio.create_task(nc.jetstream().publish(subject))
-        marker = {"down": b'"seq"', "up": subject.encode()}[way]
-        await until("the publish or its answer is lost", lambda: marker in proxy.dropped[way])
-        proxy.cut()
+        marker = {RESPONSES: b'"seq"', REQUESTS: subject.encode()}[way]
+        await until("the publish or its answer is lost", lambda: marker in relay.discarded[way])
+        relay.cut()
         code = derrno.from_error(await heard.get())
         publish.cancel()
         return code
@@ -163,15 +164,14 @@ async def link_cut(subject, way):
 
 async def silent(subject, port, ways, before, options):
     """Drops traffic before or after a publish until either side closes the connection."""
-    async with Proxy(port) as proxy:
+    with relay_to(port) as relay:
         nc = await connect(
-            port=proxy.port, allow_reconnect=False, max_outstanding_pings=10**6, **options
+            port=relay.port, allow_reconnect=False, max_outstanding_pings=10**6, **options
         )
         if before:
             await nc.publish(subject)
             await nc.flush()
-        for way in ways:
-            setattr(proxy, way, False)
+        relay.discarding = set(ways)
         if not before:
             await nc.publish(subject)
         nc.options["max_outstanding_pings"] = 1  # nats-py rereads this option on every ping
@@ -212,15 +212,16 @@ async def password_revoked(subject, whole):
 
 
 async def client_password_revoked(subject, up):
-    async with one_at_a_time, Proxy(PORT) as proxy:
-        nc = await connect(port=proxy.port, allow_reconnect=False)
-        proxy.up = up
-        await nc.publish(subject)
-        if up:
-            await nc.flush()
-        revoke_password()
-        await until("the credentials are revoked", lambda: nc.is_closed)
-        return derrno.from_error(nc.last_error)
+    async with one_at_a_time:
+        with relay_to(PORT) as relay:
+            nc = await connect(port=relay.port, allow_reconnect=False)
+            relay.discarding = set() if up else {REQUESTS}
+            await nc.publish(subject)
+            if up:
+                await nc.flush()
+            revoke_password()
+            await until("the credentials are revoked", lambda: nc.is_closed)
+            return derrno.from_error(nc.last_error)
 
 
 async def fail(request):
@@ -290,9 +291,9 @@ async def closed(nc, subject):
 
 async def draining(subject):
     """Publishes on a connection that is in the last stage of draining."""
-    async with Proxy(PORT) as proxy:
-        nc = await connect(port=proxy.port)
-        proxy.down = False
+    with relay_to(PORT) as relay:
+        nc = await connect(port=relay.port)
+        relay.discarding = {RESPONSES}
         drain = asyncio.create_task(nc.drain())
         await until("the connection drains", lambda: nc.is_draining_pubs)
         code = await caught(nc.publish(subject))
@@ -302,15 +303,14 @@ async def draining(subject):
 
 async def buffer_full(subject):
     """Overflows the reconnect buffer, then lets the client reconnect."""
-    async with Proxy(PORT) as proxy:
+    with relay_to(PORT) as relay:
         nc = await connect(
-            port=proxy.port, reconnect_time_wait=0.1, pending_size=100, max_reconnect_attempts=-1
+            port=relay.port, reconnect_time_wait=0.1, pending_size=100, max_reconnect_attempts=-1
         )
-        proxy.open.clear()
-        proxy.cut()
-        await until("the connection is lost", lambda: not nc.is_connected)
-        code = await caught(nc.publish(subject, b"x" * 200))
-        proxy.open.set()
+        with relay.partitioned(lambda _: True):
+            relay.cut()
+            await until("the connection is lost", lambda: not nc.is_connected)
+            code = await caught(nc.publish(subject, b"x" * 200))
         await until("the client reconnects", lambda: nc.is_connected)
         await nc.flush()
         await nc.close()
@@ -335,17 +335,17 @@ async def main():
     service = await nats.micro.add_service(nc, name="service", version="1.0.0")
     await service.add_endpoint(name="crash", handler=fail)
     await nc.flush()
-    ways = (True, "down"), (False, "up")
+    ways = (True, RESPONSES), (False, REQUESTS)
     for applied, provoke, *arguments in [
         *(
             (applied, provoke, way)
             for provoke in (reply_lost, flush_lost, link_cut)
             for applied, way in ways
         ),
-        (True, silent, PORT, ["down"], True, {"ping_interval": 0.1}),
-        (False, silent, PORT, ["up", "down"], False, {"ping_interval": 0.1}),
-        (True, silent, IMPATIENT, ["up"], True, {}),
-        (False, silent, IMPATIENT, ["up"], False, {}),
+        (True, silent, PORT, [RESPONSES], True, {"ping_interval": 0.1}),
+        (False, silent, PORT, [REQUESTS, RESPONSES], False, {"ping_interval": 0.1}),
+        (True, silent, IMPATIENT, [REQUESTS], True, {}),
+        (False, silent, IMPATIENT, [REQUESTS], False, {}),
         (True, no_pong),
         (False, no_pong, half),
         *(

@@ -1,4 +1,4 @@
-"""A raw NATS client, and a proxy that can drop traffic."""
+"""A raw NATS client."""
 
 import asyncio
 import contextlib
@@ -10,6 +10,7 @@ import time
 
 import scenario
 import process
+from relay import Relay
 
 STORE, READER, NARROW, PLAIN = (
     {"user": user, "pass": user} for user in ("store", "reader", "narrow", "plain")
@@ -154,54 +155,6 @@ def refused(response):
     return response.code
 
 
-class Proxy:
-    """A TCP proxy that drops traffic in one direction while `up` or `down` is False.
-
-    `dropped` maps each direction to the dropped bytes. New connections wait until `open` is set.
-    """
-
-    def __init__(self, port):
-        self.port = port
-        self.up = self.down = True
-        self.open = asyncio.Event()
-        self.open.set()
-        self.dropped = {"up": b"", "down": b""}
-        self.near, self.far = set(), set()
-
-    async def __aenter__(self):
-        self.server = await asyncio.start_server(self.accepted, "127.0.0.1", 0)
-        self.server_port, self.port = self.port, self.server.sockets[0].getsockname()[1]
-        return self
-
-    async def __aexit__(self, *_):
-        self.server.close()
-        self.cut()
-        while self.near:
-            self.near.pop().transport.abort()
-
-    async def accepted(self, reader, writer):
-        self.near.add(writer)
-        await self.open.wait()
-        upstream, sink = await asyncio.open_connection("127.0.0.1", self.server_port)
-        self.far.add(sink)
-        await asyncio.gather(self.carry("up", reader, sink), self.carry("down", upstream, writer))
-
-    async def carry(self, way, source, sink):
-        try:
-            while data := await source.read(65536):
-                if getattr(self, way):
-                    sink.write(data)
-                else:
-                    self.dropped[way] += data
-        except ConnectionError:
-            pass
-        sink.close() if way == "up" else sink.write_eof()
-
-    def cut(self):
-        """Closes the connections so that the client sees EOF rather than a reset, even if there is
-        unread data.
-        """
-        while self.far:
-            self.far.pop().transport.abort()
-        for each in self.near:
-            each.write_eof()
+def relay_to(port):
+    """Returns a relay that never resets a connection, because nats-py reports that differently."""
+    return Relay(port, half_close=True)

@@ -171,5 +171,5 @@ class Cluster(Driver):
         for marker in b"PUB soak.", b"PUB $KV.soak.counter":
             for relay in self.relays:
                 relay.lose_once("response", marker)
-            until("a reply is dropped", lambda: any(not relay.loss for relay in self.relays))
+            until("a reply is dropped", lambda: any(not each.remaining for each in self.relays))
         yield

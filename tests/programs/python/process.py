@@ -176,8 +176,10 @@ _CLAIMS = []
 
 
 def free_port():
-    """Reserves a loopback port until this program exits, using the same lock as `free_port` in
-    tests/suites/live/harness.rs.
+    """Reserves a loopback port until this program exits.
+
+    The port is below the ephemeral range if possible. Binding the UDP port with the same number
+    serves as a lock between test processes, and the kernel releases that lock on exit.
     """
     first = int(pathlib.Path("/proc/sys/net/ipv4/ip_local_port_range").read_text().split()[0])
     for port in range(10_000, first if first > 11_000 else 65_535):

@@ -8,7 +8,7 @@ use derrno_tests::block;
 use derrno_tests::go::go;
 use derrno_tests::workspace::{go_program, read, root, scratch, unpacked};
 
-use crate::harness::{Server, free_port, is_listening, stdout};
+use crate::harness::{REMOTE, Server, free_port, is_listening, stdout};
 use crate::systems::{dqlite, zookeeper};
 
 const PROGRAMS: &str = "tests/programs/go";
@@ -54,6 +54,7 @@ fn nats_zookeeper_and_etcd_clients() {
     let (_zookeeper, zookeeper_port) = zookeeper::server("go", "");
 
     let addresses = [
+        ("DERRNO_REMOTE", root(REMOTE).display().to_string()),
         ("NATS_URL", format!("127.0.0.1:{nats_port}")),
         ("ETCD", format!("127.0.0.1:{etcd_port}")),
         ("ZOOKEEPER", format!("127.0.0.1:{zookeeper_port}")),
@@ -88,6 +89,7 @@ fn dqlite_client() {
     let path = std::env::join_paths([own, unpacked("usr/share/gocode")]).expect("valid paths");
     let mut test = go(PROGRAMS, TEST);
     test.arg("live/dqlite")
+        .env("DERRNO_REMOTE", root(REMOTE))
         .env("GO111MODULE", "off")
         .env("GOPATH", path);
     println!(

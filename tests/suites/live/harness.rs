@@ -1,10 +1,12 @@
 //! Starts and stops servers, and runs the scenarios that provoke their errors.
 
-use std::net::{TcpStream, UdpSocket};
+use std::ffi::OsStr;
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{LazyLock, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use derrno_tests::c::{linked, vendor_for, vendored};
@@ -22,31 +24,75 @@ pub(crate) fn until(what: &str, mut condition: impl FnMut() -> bool) {
     }
 }
 
-/// A server process that is killed on drop.
-pub(crate) struct Server {
-    process: Child,
+/// The program that starts servers and relays. The Go and Rust clients' tests find it in
+/// `DERRNO_REMOTE`.
+pub(crate) const REMOTE: &str = "tests/programs/python/remote.py";
+
+/// Returns a command that runs `prefix` with `command` as its last arguments, in the directory and
+/// environment of `command`.
+fn wrapped(prefix: &[&dyn AsRef<OsStr>], command: &Command) -> Command {
+    let mut outer = Command::new(prefix[0]);
+    outer.args(&prefix[1..]).arg(command.get_program());
+    outer.args(command.get_args());
+    for (name, value) in command.get_envs() {
+        match value {
+            Some(value) => outer.env(name, value),
+            None => outer.env_remove(name),
+        };
+    }
+    if let Some(directory) = command.get_current_dir() {
+        outer.current_dir(directory);
+    }
+    outer
 }
+
+/// A running [`REMOTE`].
+struct Remote(Mutex<Child>);
+
+impl Remote {
+    fn new(command: &mut Command) -> Remote {
+        let process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
+        Remote(Mutex::new(
+            process.unwrap_or_else(|error| missing(command, &error)),
+        ))
+    }
+
+    /// Returns the value of a Python expression, or `None` if it fails.
+    fn try_eval(&self, expression: &str) -> Option<String> {
+        let mut process = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        writeln!(process.stdin.as_mut()?, "{expression}").ok()?;
+        BufReader::new(process.stdout.as_mut()?)
+            .lines()
+            .next()?
+            .ok()
+    }
+
+    fn eval(&self, expression: &str) -> String {
+        let value = self.try_eval(expression);
+        value.unwrap_or_else(|| panic!("`{expression}` failed; see the error above"))
+    }
+}
+
+/// A server process that is killed on drop, or when the tests exit in any other way.
+pub(crate) struct Server(Remote);
 
 impl Server {
     /// Starts a server and waits until `ready` returns `true`. Panics with the server's log if the
-    /// server exits or is not ready within five minutes. A JVM can take more than a minute on a busy
-    /// machine.
+    /// server exits or is not ready within five minutes. A JVM can take more than a minute on a
+    /// busy machine.
     pub(crate) fn start(command: &mut Command, log: &Path, ready: impl Fn() -> bool) -> Server {
-        let output = std::fs::File::create(log).expect("the log can be created");
-        let errors = output.try_clone().expect("the log can be shared");
-        let process = command
-            .stdin(Stdio::null())
-            .stdout(output)
-            .stderr(errors)
-            .spawn();
-        let process = process.unwrap_or_else(|error| missing(command, &error));
-        let mut server = Server { process };
+        std::fs::write(log, "").expect("the log can be created");
+        let server = Server(Remote::new(&mut wrapped(
+            &[&python(), &root(REMOTE), &log],
+            command,
+        )));
+        (server.0).eval("(started := Server(arguments[1:], arguments[0], None))");
         let end = Instant::now() + Duration::from_secs(300);
         while !ready() {
-            let gone = server.process.try_wait().expect("the state of a child");
+            let exit_status = server.0.eval("started.process.poll()");
             assert!(
-                gone.is_none() && Instant::now() < end,
-                "{command:?} is not ready: {gone:?}\n{}",
+                exit_status == "None" && Instant::now() < end,
+                "{command:?} is not ready; exit status: {exit_status}\n{}",
                 std::fs::read_to_string(log).unwrap_or_default()
             );
             std::thread::sleep(Duration::from_millis(20));
@@ -56,72 +102,33 @@ impl Server {
 
     /// Returns the process ID, for scenarios that send signals themselves.
     pub(crate) fn pid(&self) -> u32 {
-        self.process.id()
+        self.0.eval("started.pid").parse().expect("a number")
     }
 
-    /// Sends SIGSTOP and waits until every thread has stopped, which can take a moment.
+    /// Sends SIGSTOP and waits until every thread has stopped.
     pub(crate) fn freeze(&self) {
-        run(Command::new("kill").args(["-STOP", &self.pid().to_string()]));
-        until("the server stops", || {
-            self.threads().iter().all(|state| *state == 'T')
-        });
+        self.0.eval("freeze(started.pid)");
     }
 
     /// Sends SIGCONT and waits until every thread has resumed.
     pub(crate) fn thaw(&self) {
-        run(Command::new("kill").args(["-CONT", &self.pid().to_string()]));
-        until("the server resumes", || {
-            self.threads().iter().all(|state| *state != 'T')
-        });
-    }
-
-    /// Returns the state of each thread, as reported by `/proc`.
-    fn threads(&self) -> Vec<char> {
-        let tasks =
-            std::fs::read_dir(format!("/proc/{}/task", self.pid())).expect("the server runs");
-        let stats =
-            tasks.filter_map(|task| std::fs::read_to_string(task.ok()?.path().join("stat")).ok());
-        stats
-            .filter_map(|stat| stat.rsplit_once(") ")?.1.chars().next())
-            .collect()
+        self.0.eval("thaw(started.pid)");
     }
 }
 
 impl Drop for Server {
     fn drop(&mut self) {
-        let _ = self.process.kill();
-        let _ = self.process.wait();
+        self.0.try_eval("started.end()");
+        // Waiting closes the standard input, which ends the program.
+        let _ = self.0.0.get_mut().map(Child::wait);
     }
 }
 
 /// Reserves a loopback TCP port until this process exits.
-///
-/// The port is below the ephemeral range if possible. Binding the UDP port with the same number
-/// serves as a lock between test processes, and the kernel releases that lock on exit.
 pub(crate) fn free_port() -> u16 {
-    static CLAIMS: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
-    let outgoing =
-        std::fs::read_to_string("/proc/sys/net/ipv4/ip_local_port_range").expect("Linux");
-    let first: u16 = outgoing
-        .split_whitespace()
-        .next()
-        .and_then(|port| port.parse().ok())
-        .expect("a port");
-    let last = if first > 11_000 { first } else { u16::MAX };
-    let sockets = ["/proc/net/tcp", "/proc/net/tcp6"]
-        .map(|table| std::fs::read_to_string(table).unwrap_or_default())
-        .concat();
-    let free = (10_000..last).find_map(|port| {
-        let claim = UdpSocket::bind(("127.0.0.1", port)).ok()?;
-        // Probing with a listener could block the server: a child that another thread forks would
-        // keep the listener open until it calls `exec`.
-        if sockets.contains(&format!(":{port:04X} ")) || is_listening(port) {
-            return None;
-        }
-        CLAIMS.lock().expect("the lock is not poisoned").push(claim);
-        Some(port)
-    });
-    free.unwrap_or_else(|| panic!("no port from 10000 to {last} is free"))
+    static PORTS: LazyLock<Remote> =
+        LazyLock::new(|| Remote::new(Command::new(python()).arg(root(REMOTE))));
+    PORTS.eval("free_port()").parse().expect("a port")
 }
 
 /// Returns whether a loopback port accepts connections.
@@ -210,8 +217,9 @@ fn compiled(path: &str, vendored_systems: Option<&str>, flags: &[&str]) -> PathB
     out
 }
 
-/// How long a scenario may run. The slowest takes about three minutes.
-const SCENARIO_TIMEOUT: Duration = Duration::from_secs(8 * 60);
+/// The options of timeout(1) for a scenario, of which the slowest takes about three minutes.
+/// SIGABRT makes Python print its stacks.
+const TIMEOUT: [&str; 4] = ["--foreground", "--signal=ABRT", "--kill-after=10s", "8m"];
 
 /// Runs a scenario, and returns its standard output, or a report if it failed or timed out.
 ///
@@ -226,41 +234,23 @@ pub(crate) fn try_scenario(command: &mut Command) -> Result<String, String> {
     let paths = ["stdout", "stderr"].map(|name| directory.join(name));
     let [output, errors] =
         (paths.each_ref()).map(|path| std::fs::File::create(path).expect("a new file"));
-    let process = command
-        .stdin(Stdio::null())
-        .stdout(output)
-        .stderr(errors)
-        .spawn();
-    let mut guard = Server {
-        process: process.unwrap_or_else(|error| missing(command, &error)),
-    };
-    let pid = guard.pid().to_string();
-    let mut wait = |timeout| {
-        let end = Instant::now() + timeout;
-        loop {
-            let status = guard.process.try_wait().expect("the state of a child");
-            if status.is_some() || Instant::now() >= end {
-                return status;
-            }
-            std::thread::sleep(Duration::from_millis(20));
-        }
-    };
-    let status = wait(SCENARIO_TIMEOUT);
-    if status.is_none() {
-        run(Command::new("kill").args(["-ABRT", &pid]));
-        wait(Duration::from_secs(10));
-    }
+    let [foreground, signal, kill, limit] = &TIMEOUT;
+    let mut timed = wrapped(
+        &[&"timeout", &"-v", foreground, signal, kill, limit],
+        command,
+    );
+    timed.stdin(Stdio::null()).stdout(output).stderr(errors);
+    let status = timed.status();
+    let status = status.unwrap_or_else(|error| missing(&timed, &error));
     let [output, errors] = paths.map(|path| {
         String::from_utf8_lossy(&std::fs::read(path).expect("the file exists")).into_owned()
     });
     // Standard error comes first, so that the cause survives when a CI service truncates the
     // report.
-    match status {
-        Some(status) if status.success() => Ok(output),
-        Some(status) => Err(format!("{command:?}: {status}\n{errors}{output}")),
-        None => Err(format!(
-            "{command:?} timed out after {SCENARIO_TIMEOUT:?}\n{errors}{output}"
-        )),
+    if status.success() {
+        Ok(output)
+    } else {
+        Err(format!("{command:?}: {status}\n{errors}{output}"))
     }
 }
 

@@ -7,9 +7,9 @@ use std::process::Command;
 
 use derrno_tests::block;
 use derrno_tests::cargo::clients;
-use derrno_tests::workspace::{go_program, read, run, scratch};
+use derrno_tests::workspace::{go_program, read, root, run, scratch};
 
-use crate::harness::{Server, free_port, is_listening, stdout};
+use crate::harness::{REMOTE, Server, free_port, is_listening, stdout};
 use crate::systems::zookeeper;
 
 #[test]
@@ -26,6 +26,7 @@ fn async_nats_and_zookeeper_client_errors_are_classified() {
     stdout(
         clients("test")
             .args(["--test=clients", "--", "--ignored", "--test-threads=16"])
+            .env("DERRNO_REMOTE", root(REMOTE))
             .env("DERRNO_NATS", format!("127.0.0.1:{port}"))
             .env("DERRNO_ZOOKEEPER", format!("127.0.0.1:{zookeeper_port}")),
     );

@@ -20,7 +20,7 @@ const OVER_MAX_PAYLOAD: usize = 2 << 20;
 const OBJECT_STORE_BYTES: usize = 50_000;
 
 pub(crate) async fn connect() -> (Proxy, Context) {
-    let proxy = Proxy::start(NATS).await;
+    let proxy = Proxy::start(NATS);
     let options = async_nats::ConnectOptions::new().connection_timeout(TIMEOUT);
     let mut js = async_nats::jetstream::new(options.connect(&proxy.address).await.unwrap());
     js.set_timeout(TIMEOUT);

@@ -1,11 +1,8 @@
-//! A TCP proxy that loses chosen messages.
+//! Controls a relay of tests/programs/python/relay.py, which loses chosen messages.
 
-use std::io;
-use std::sync::{Arc, Mutex};
-
-use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
-use tokio::net::tcp::{ReadHalf, WriteHalf};
-use tokio::net::{TcpListener, TcpStream};
+use std::cell::RefCell;
+use std::io::{BufRead, BufReader, Write};
+use std::process::{Child, Command, Stdio};
 
 pub(crate) const NATS: &str = "DERRNO_NATS";
 pub(crate) const ZOOKEEPER: &str = "DERRNO_ZOOKEEPER";
@@ -13,8 +10,6 @@ pub(crate) const ZOOKEEPER: &str = "DERRNO_ZOOKEEPER";
 /// Text that only the acknowledgment of a JetStream publish contains.
 pub(crate) const ACK: &str = r#"{"stream":"#;
 pub(crate) const ALWAYS: usize = usize::MAX;
-/// The length of the line break that follows a NATS payload.
-const CRLF: u64 = 2;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Fault {
@@ -26,93 +21,54 @@ pub(crate) enum Fault {
     Reset,
 }
 
-#[derive(Clone)]
 pub(crate) struct Proxy {
     pub(crate) address: String,
-    server: &'static str,
-    rule: Arc<Mutex<(Fault, &'static str, usize)>>,
+    remote: RefCell<Child>,
 }
 
 impl Proxy {
-    /// Starts a proxy for [`NATS`] or [`ZOOKEEPER`].
-    pub(crate) async fn start(server: &'static str) -> Proxy {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let proxy = Proxy {
-            address: listener.local_addr().unwrap().to_string(),
-            server,
-            rule: Arc::new(Mutex::new((Fault::Close, "", 0))),
+    /// Starts a proxy for [`NATS`] or [`ZOOKEEPER`]. It runs until the tests exit.
+    pub(crate) fn start(server: &str) -> Proxy {
+        let mut remote = Command::new(std::env::var("DERRNO_REMOTE").unwrap());
+        let remote = remote.stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut proxy = Proxy {
+            address: String::new(),
+            remote: RefCell::new(remote.spawn().unwrap()),
         };
-        let shared = proxy.clone();
-        tokio::spawn(async move {
-            while let Ok((client, _)) = listener.accept().await {
-                tokio::spawn(shared.clone().serve(client));
-            }
-        });
+        let framing = if server == NATS { "nats" } else { "zookeeper" };
+        let address = crate::address(server);
+        let (_, target) = address.split_once(':').unwrap();
+        let port = proxy.eval(&format!("(relay := Relay({target}, {framing:?})).port"));
+        proxy.address = format!("127.0.0.1:{port}");
         proxy
     }
 
     /// Applies `fault` to the next `count` messages that contain `marker`.
-    pub(crate) fn inject(&self, fault: Fault, marker: &'static str, count: usize) {
-        *self.rule.lock().unwrap() = (fault, marker, count);
+    pub(crate) fn inject(&self, fault: Fault, marker: &str, count: usize) {
+        let action = match fault {
+            Fault::LoseRequest => "'drop', 'requests'",
+            Fault::LoseResponse => "'drop', 'responses'",
+            Fault::Close => "'close', 'responses'",
+            Fault::Reset => "'reset', 'responses'",
+        };
+        self.eval(&format!("relay.inject({action}, b{marker:?}, {count})"));
     }
 
     pub(crate) fn remaining_faults(&self) -> usize {
-        self.rule.lock().unwrap().2
+        self.eval("relay.remaining").parse().unwrap()
     }
 
-    async fn serve(self, mut client: TcpStream) -> io::Result<()> {
-        let mut server = TcpStream::connect(crate::address(self.server)).await?;
-        let ((requests, to_client), (responses, to_server)) = (client.split(), server.split());
-        tokio::select! {
-            end = self.copy(requests, to_server, true) => end,
-            end = self.copy(responses, to_client, false) => end,
-        }
+    fn eval(&self, expression: &str) -> String {
+        let mut remote = self.remote.borrow_mut();
+        writeln!(remote.stdin.as_mut().unwrap(), "{expression}").unwrap();
+        let mut values = BufReader::new(remote.stdout.as_mut().unwrap()).lines();
+        values.next().expect("the relay is running").unwrap()
     }
+}
 
-    async fn copy(
-        &self,
-        from: ReadHalf<'_>,
-        mut to: WriteHalf<'_>,
-        is_request: bool,
-    ) -> io::Result<()> {
-        let mut from = BufReader::new(from);
-        loop {
-            let message = self.read(&mut from).await?;
-            match self.fault(&message, is_request) {
-                None => to.write_all(&message).await?,
-                Some(Fault::LoseRequest | Fault::LoseResponse) => {}
-                Some(Fault::Close) => return Ok(()),
-                Some(Fault::Reset) => return to.as_ref().set_zero_linger(),
-            }
-        }
-    }
-
-    fn fault(&self, message: &[u8], is_request: bool) -> Option<Fault> {
-        let (fault, marker, count) = &mut *self.rule.lock().unwrap();
-        if is_request != (*fault == Fault::LoseRequest)
-            || !String::from_utf8_lossy(message).contains(*marker)
-        {
-            return None;
-        }
-        *count = count.checked_sub(1)?;
-        Some(*fault)
-    }
-
-    async fn read(&self, from: &mut BufReader<ReadHalf<'_>>) -> io::Result<Vec<u8>> {
-        let (mut message, length) = if self.server == ZOOKEEPER {
-            let length = from.read_u32().await?;
-            (length.to_be_bytes().to_vec(), u64::from(length))
-        } else {
-            let mut line = String::new();
-            from.read_line(&mut line).await?;
-            let length = match line.split_whitespace().collect::<Vec<_>>()[..] {
-                [] => return Err(io::ErrorKind::UnexpectedEof.into()),
-                ["PUB" | "HPUB" | "MSG" | "HMSG", .., size] => size.parse::<u64>().unwrap() + CRLF,
-                _ => 0,
-            };
-            (line.into_bytes(), length)
-        };
-        from.take(length).read_to_end(&mut message).await?;
-        Ok(message)
+impl Drop for Proxy {
+    fn drop(&mut self) {
+        // Tests that only need a connection drop the handle, but keep using the relay.
+        std::mem::forget(self.remote.get_mut().stdin.take());
     }
 }

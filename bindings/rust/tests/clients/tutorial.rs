@@ -14,7 +14,7 @@ const IN_DOUBT: i32 = 2;
 
 /// Returns the program's exit code.
 async fn order(number: u32, fault: Fault, marker: &'static str, count: usize) -> i32 {
-    let proxy = Proxy::start(NATS).await;
+    let proxy = Proxy::start(NATS);
     proxy.inject(fault, marker, count);
     let tests = std::env::current_exe().unwrap();
     let mut program = Command::new(tests.with_file_name("../examples/orders"));

@@ -15,7 +15,7 @@ use crate::{assert_in_doubt, until};
 const OPEN: &CreateOptions = &CreateMode::Persistent.with_acls(Acls::anyone_all());
 
 async fn connect() -> (Proxy, Client) {
-    let proxy = Proxy::start(ZOOKEEPER).await;
+    let proxy = Proxy::start(ZOOKEEPER);
     // The client waits two fifths of this time for a response.
     let connector = Client::connector().with_session_timeout(Duration::from_secs(30));
     let client = connector.connect(&proxy.address).await.unwrap();

@@ -2,10 +2,13 @@
 package scenario
 
 import (
-	"bytes"
+	"bufio"
 	"fmt"
+	"io"
 	"net"
-	"sync"
+	"os"
+	"os/exec"
+	"strconv"
 	"testing"
 
 	"derrno"
@@ -45,75 +48,43 @@ func Expect(t *testing.T, err error, kind string, doubt derrno.Doubt) {
 	Equal(t, s.Doubt(), doubt)
 }
 
-// A Proxy forwards connections to a server, and loses responses on demand.
+// A Proxy controls a relay of tests/programs/python/relay.py, which loses responses on demand.
 type Proxy struct {
-	Address           string
-	mutex             sync.Mutex
-	request, response []byte
-	armed, muted      bool
-	lost              int
+	Address     string
+	expressions io.Writer
+	values      *bufio.Scanner
 }
 
 // NewProxy starts a proxy that accepts connections until the test ends.
 func NewProxy(t *testing.T, address string) *Proxy {
-	listener := Must(net.Listen("tcp", "127.0.0.1:0"))
-	t.Cleanup(func() { listener.Close() })
-	p := &Proxy{Address: listener.Addr().String()}
-	go func() {
-		for {
-			client, err := listener.Accept()
-			if err != nil {
-				return
-			}
-			client.(*net.TCPConn).SetLinger(0) // closing resets the connection
-			server := Must(net.Dial("tcp", address))
-			go p.forward(client, server, true)
-			go p.forward(server, client, false)
-		}
-	}()
+	remote := exec.Command(os.Getenv("DERRNO_REMOTE"))
+	remote.Stderr = os.Stderr
+	input := Must(remote.StdinPipe())
+	p := &Proxy{expressions: input, values: bufio.NewScanner(Must(remote.StdoutPipe()))}
+	OK(remote.Start())
+	t.Cleanup(func() { input.Close(); remote.Wait() })
+	_, port, err := net.SplitHostPort(address)
+	OK(err)
+	p.Address = "127.0.0.1:" + p.eval("(relay := Relay(%s)).port", port)
 	return p
 }
 
-// Lose waits for a request and then a response with these contents, and closes the connection
+// Lose waits for a request and then a response with these contents, and resets the connection
 // instead of delivering the response. The server has therefore processed the request.
 func (p *Proxy) Lose(request, response string) {
-	p.mutex.Lock()
-	defer p.mutex.Unlock()
-	p.request, p.response = []byte(request), []byte(response)
+	p.eval("relay.inject('reset', 'responses', b%q, after=b%q)", response, request)
 }
 
 // Lost returns how many responses Lose has caught.
-func (p *Proxy) Lost() int {
-	p.mutex.Lock()
-	defer p.mutex.Unlock()
-	return p.lost
-}
+func (p *Proxy) Lost() int { return Must(strconv.Atoi(p.eval("relay.injected"))) }
 
 // Mute discards all further traffic.
-func (p *Proxy) Mute() {
-	p.mutex.Lock()
-	defer p.mutex.Unlock()
-	p.muted = true
-}
+func (p *Proxy) Mute() { p.eval("relay.discarding.update(['requests', 'responses'])") }
 
-func (p *Proxy) forward(from, to net.Conn, isRequest bool) {
-	defer to.Close()
-	buffer := make([]byte, 1<<16)
-	for {
-		n, err := from.Read(buffer)
-		p.mutex.Lock()
-		lose := !isRequest && n > 0 && p.armed && bytes.Contains(buffer[:n], p.response)
-		if lose {
-			p.armed, p.lost = false, p.lost+1
-		} else if isRequest && p.request != nil && bytes.Contains(buffer[:n], p.request) {
-			p.armed, p.request = true, nil
-		}
-		muted := p.muted
-		p.mutex.Unlock()
-		if err != nil || lose {
-			return
-		} else if !muted {
-			to.Write(buffer[:n])
-		}
+func (p *Proxy) eval(format string, arguments ...any) string {
+	Must(fmt.Fprintf(p.expressions, format+"\n", arguments...))
+	if !p.values.Scan() {
+		panic("the relay has exited")
 	}
+	return p.values.Text()
 }
