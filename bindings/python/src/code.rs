@@ -191,7 +191,7 @@ impl PyStatus {
         }
     }
 
-    /// Returns a copy of the code with these facts added to the ones that it has.
+    /// Returns a copy of the status with these facts added to the ones that it has.
     fn with_facts(&self, facts: &Bound<'_, PyAny>) -> PyResult<PyStatus> {
         if !facts.is_instance(fact_class(facts.py())?)? {
             return Err(PyTypeError::new_err(format!(
@@ -205,7 +205,7 @@ impl PyStatus {
         })
     }
 
-    /// Returns a copy of the code in another context, with the same facts.
+    /// Returns a copy of the status in another context, with the same facts.
     ///
     /// `context` is the name of one of the domain's contexts, an HTTP status, or the `context` of
     /// another code. Raises ValueError for any other value.

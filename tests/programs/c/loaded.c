@@ -1,5 +1,5 @@
 // Compares the accessors loaded with dlsym() with the inline accessors in the header, for every
-// row's verdict and for arbitrary bit patterns, with every operation.
+// row's verdict and for arbitrary bit patterns.
 #include <derrno.h>
 #include <dlfcn.h>
 
@@ -22,7 +22,7 @@ static void find(const char *name, void *function) {
     bool (*field)(derrno_verdict); \
     find("derrno_" #field, &field)
 
-static void check_against_header(derrno_verdict v, const int *operations, size_t count) {
+static void check_against_header(derrno_verdict v) {
     BYTES(kind);
     BYTES(advice);
     BYTES(effect);
@@ -32,18 +32,14 @@ static void check_against_header(derrno_verdict v, const int *operations, size_t
     BYTES(lost);
     BOOLS(is_unlisted);
     BOOLS(is_ok);
-    bool (*may_retry)(derrno_verdict, int);
-    find("derrno_may_retry", &may_retry);
+    BOOLS(in_doubt);
     if (failures) return; // a function is missing
     CHECK(kind(v) == derrno_kind(v) && advice(v) == derrno_advice(v) &&
           effect(v) == derrno_effect(v));
     CHECK(severity(v) == derrno_severity(v) && origin(v) == derrno_origin(v) &&
           lost(v) == derrno_lost(v));
-    CHECK(doubt(v) == derrno_doubt(v));
+    CHECK(doubt(v) == derrno_doubt(v) && in_doubt(v) == derrno_in_doubt(v));
     CHECK(is_unlisted(v) == derrno_is_unlisted(v) && is_ok(v) == derrno_is_ok(v));
-    for (size_t i = 0; i < count; i++) {
-        CHECK(may_retry(v, operations[i]) == derrno_may_retry(v, operations[i]));
-    }
 }
 
 int main(int argc, char **argv) {
@@ -52,12 +48,7 @@ int main(int argc, char **argv) {
         fprintf(stderr, "%s\n", argc == 2 ? dlerror() : "usage: loaded LIBRARY");
         return 1;
     }
-    // Every combination of the DERRNO_OP_* values, plus some other bits.
-    int operations[258];
-    for (int i = 0; i < 256; i++) operations[i] = i;
-    operations[256] = -1;
-    operations[257] = DERRNO_FACT_READ | DERRNO_OP_IDEMPOTENT;
-    bool (*row_at)(uint16_t, size_t, struct derrno_row *, size_t);
+    bool (*row_at)(uint8_t, size_t, struct derrno_row *, size_t);
     derrno_verdict (*classify)(struct derrno_status);
     find("derrno_row_at", &row_at);
     find("derrno_classify", &classify);
@@ -68,8 +59,8 @@ int main(int argc, char **argv) {
     for (uint8_t domain = 1; domain != 0 && !failures; domain++) {
         for (size_t i = 0; row_at(domain, i, &row, sizeof row); i++, words++) {
             CHECK(succeeded(row.status) == derrno_is_ok(classify(row.status)));
-            check_against_header(classify(row.status), operations, 258);
-            check_against_header(classify(row.status) | DERRNO_UNLISTED, operations, 258);
+            check_against_header(classify(row.status));
+            check_against_header(classify(row.status) | DERRNO_UNLISTED);
         }
     }
     CHECK(words > 1000);

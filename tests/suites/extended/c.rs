@@ -260,6 +260,7 @@ fn declared() -> BTreeSet<String> {
         "derrno_log_unlock_",
         "derrno_log_at_",
         "derrno_log_crash_",
+        "derrno_log_date_",
         "derrno_log_here_",
         "derrno_log_panic_",
     ];
