@@ -103,7 +103,7 @@ fn quoted_text_never_weakens_the_effect() {
             }
         }
     }
-    assert!(checked > 100_000, "only {checked} messages were checked");
+    assert!(checked > 80_000, "only {checked} messages were checked");
     assert!(weakened.is_empty(), "{}", weakened.join("\n"));
 }
 

@@ -347,10 +347,11 @@ fn table_strings_need_no_relocations() {
         .lines()
         .filter(|line| line.contains("R_"))
         .count();
+    // Pointers would take two relocations per row, for its name and its message.
     let rows = rows().count();
     println!("{count} relocations for {rows} rows");
     assert!(
-        count < rows / 2,
+        count < rows,
         "{count} relocations for {rows} rows: strings must be stored as offsets, not pointers"
     );
 }
