@@ -13,8 +13,8 @@ class Facts(enum.Flag):
       once, and no proxy responded in the server's place.
     - `SINGLE_STEP`: the request is one command or statement, not a script, batch, pipeline,
       procedure or multi-statement query.
-    - `UNREPLICATED`: only one server and one stream can receive the request. It is false if a second
-      stream, such as one behind a leaf node, captures the subject.
+    - `UNREPLICATED`: only one server and one stream can receive the request. It is false if a
+      second stream, such as one behind a leaf node, captures the subject.
     - `BEFORE_COMMIT`: the request is a statement inside an open transaction, and does not commit
       it, explicitly or implicitly.
     - `RESENT`: the client may have sent the request before the attempt that failed.

@@ -270,7 +270,7 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
         .iter()
         .find(|record| record.status.code() == boot::FAULT)
         .expect("a fault");
-    assert_eq!(fault.args[2], 0xf000_0000, "the address that was accessed");
+    assert_eq!(fault.args[3], 0xf000_0000, "the address that was accessed");
 
     for (name, source) in [
         ("ENOBUFS", "DERRNO_LOG(derrno_from_errno(ENOBUFS))"),

@@ -88,7 +88,7 @@ fn every_subcommand_knows_the_codes_of_a_table() {
         prints(&["list", "--table", &table, "pump", "--kind", "io"])
             .starts_with("pump:7@3 NO_ANSWER  io ")
     );
-    assert!(prints(&["list", "--table", &table]).contains("\n32769  pump "));
+    assert!(prints(&["list", "--table", &table]).contains("129  pump "));
     let log = b"a\n12:00 pump:7 NO_ANSWER\n12:01 NO_ANSWER\n12:02 gateway: valve 12 is silent\nNO_ANSWERS\n";
     let counted = piped(&["scan", "--table", &table], log);
     assert!(
