@@ -28,7 +28,11 @@ fn codes<E: ToStatus + Into<Status> + Debug>(
     let check = |error: E| {
         let name = format!("{prefix}{error:?}").replace(['(', ')'], "");
         assert_eq!(error.code().name(), Some(name.as_str()));
-        assert_eq!(error.verdict(), error.code().verdict(), "{name}");
+        assert_eq!(
+            error.verdict(),
+            Status::from_code(error.code()).verdict(),
+            "{name}"
+        );
         error.into()
     };
     errors.into_iter().map(check).collect()

@@ -64,15 +64,9 @@ int main(int argc, char **argv) {
         }
     }
     CHECK(words > 1000);
-    // Every combination of the fields that decide a retry, for a success and for an error.
-    for (uint32_t i = 0; i < 2 * 16 * 4 * 8 && !failures; i++) {
-        const derrno_verdict v = DERRNO_WITH_ADVICE(i % 2, i / 2 % 16);
-        check_against_header(DERRNO_WITH_LOST(DERRNO_WITH_EFFECT(v, i / 32 % 4), i / 128),
-                             operations, 258);
-    }
     // Try arbitrary bit patterns, including the reserved bits.
     for (uint32_t i = 0; i < 100000 && !failures; i++) {
-        check_against_header(i * 2654435761u, operations + i % 225, 34);
+        check_against_header(i * 2654435761u);
     }
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;

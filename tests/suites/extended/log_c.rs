@@ -79,8 +79,8 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
             (17, 5, vec![-1, 97, 4, 1]),
             (17, 2, vec![1]),
             (45, 22, vec![4_000_000_000]),
-            (45, 18, vec![3]),
-            (45, 17, vec![0x300, 4, 5]),
+            (45, 18, vec![0, 3, 0]), // no backtrace, and so no identity
+            (45, 17, vec![2_792_166_144, 4, 0x300, 5]),
         ]
     );
     assert_eq!(records[4].status, errno::from_connect(2));
