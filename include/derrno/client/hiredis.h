@@ -32,7 +32,9 @@ static inline struct derrno_status derrno_from_hiredis(const redisContext *redis
         if (redis == DERRNO_NULL_ || redis->err == 0) return derrno_no_response();
         code.native = redis->err;
         if (redis->flags & REDIS_CONNECTED) return code;
-        if (redis->err == REDIS_ERR_IO) code.context = DERRNO_HIREDIS_CONTEXT_CONNECT;
+        if (redis->err == REDIS_ERR_IO) {
+            code = derrno_with_context(code, DERRNO_HIREDIS_CONTEXT_CONNECT);
+        }
         return derrno_with_facts(code, DERRNO_FACT_NOT_SENT);
     }
     if (reply->type == REDIS_REPLY_ERROR) {

@@ -159,7 +159,7 @@ in_context = {row["name"] for row in rows if row["context"]}
 for row in rows:
     if " " in row["name"]:
         continue  # an FQL v4 code, which these drivers do not support
-    if row["context"] or row["name"] not in with_context:
+    if row["context"] or row["name"] not in in_context:
         code(row["name"], int(row["status"] or 400))
 shape(400, '{"error":{"code":"never_heard_of","message":"m"}}')
 shape(503, '{"error":{"code":"never_heard_of","message":"m"}}')
