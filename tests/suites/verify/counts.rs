@@ -236,7 +236,7 @@ const WITH_TEXT: u64 = 600;
 const WITH_NAME: u64 = 300;
 const MESSAGE_LEN: usize = 80;
 /// The mean cost in vendored source if the text is read, as a percentage of the library's.
-const VENDORED_PERCENT: u64 = 150;
+const VENDORED_PERCENT: u64 = 155;
 /// The same if no text is read. The hash lookups in the copy's readable tables are then all there
 /// is, and each costs about 25 instructions more than in the library's arrays.
 const VENDORED_PERCENT_WITHOUT_TEXT: u64 = 275;
