@@ -228,7 +228,8 @@ const TIMEOUT: [&str; 4] = ["--foreground", "--signal=ABRT", "--kill-after=10s",
 pub(crate) fn try_scenario(command: &mut Command) -> Result<String, String> {
     static RUNS: AtomicU32 = AtomicU32::new(0);
     let directory = scratch(&format!(
-        "live-output-{}",
+        "live-output-{}-{}",
+        std::process::id(),
         RUNS.fetch_add(1, Ordering::Relaxed)
     ));
     let paths = ["stdout", "stderr"].map(|name| directory.join(name));
