@@ -284,7 +284,10 @@ def reasons():
             )
         address = f"{host}:{server.port}"
         curl = run(f"curl -sS --cacert ca.pem --resolve {address}:127.0.0.1 https://{address}/")
-        assert curl.returncode == 60 and scenario.recognize(curl.stderr) == code, (
+        # curl checks the host name itself, and reports a mismatch in its own words.
+        is_own_check = what == "host name mismatch"
+        assert curl.returncode == 60, what
+        assert is_own_check or scenario.recognize(curl.stderr) == code, (
             f"{what}: {curl.stderr} is {scenario.recognize(curl.stderr)}"
         )
         if number != 62:  # s_client does not check the host name by default
