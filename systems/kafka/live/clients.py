@@ -24,6 +24,15 @@ Failure = collections.namedtuple("Failure", "code text")
 
 _load, _loading = functools.cache(lambda: jvm.load("kafka", LOGGING)), threading.Lock()
 
+# Exceptions that the Java client raises by itself, and which are therefore not in Kafka's table.
+CLIENT_EXCEPTIONS = {
+    "IllegalStateException": -172,
+    "NoOffsetForPartitionException": -140,
+    "RecordDeserializationException": -159,
+    "CommitFailedException": 25,
+    "consumer.OffsetOutOfRangeException": 1,
+}
+
 
 def sent_once(code):
     return code.with_facts(derrno.Facts.SENT_ONCE)
@@ -71,7 +80,9 @@ def java_failure(call, once=False):
             lines.append(error.toString())
             error = error.getCause()
         text = "\nCaused by: ".join(lines)
-        code = scenario.recognize(text)
+        named = (code for name, code in CLIENT_EXCEPTIONS.items() if name in lines[0])
+        native = next(named, None)
+        code = scenario.recognize(text) if native is None else derrno.Status("kafka", native)
         return Failure(sent_once(code) if once else code, text)
     return None
 
