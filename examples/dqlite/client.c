@@ -2,6 +2,7 @@
 #include "client.h"
 
 #include <arpa/inet.h>
+#include <poll.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
@@ -89,14 +90,17 @@ static int open_database(struct client *client) {
 }
 
 int client_connect(struct client *client) {
-    if (client->fd >= 0) {
+    // An idle connection is readable only if the server has closed it. A write that is sent on it
+    // would needlessly end in doubt.
+    if (client->fd >= 0 && poll(&(struct pollfd){.fd = client->fd, .events = POLLIN}, 1, 0) == 0) {
         return CLIENT_OK;
     }
+    client_close(client);
     for (int asked = 0; asked < NODES; asked++) {
         // Start with the node after the one that just failed.
         client->node = client->node % NODES + 1;
         if (connect_if_leader(client, client->node) == CLIENT_OK) {
-            set_timeout(client, REQUEST_TIMEOUT_MS);
+            set_timeout(client, client->timeout_ms ? client->timeout_ms : REQUEST_TIMEOUT_MS);
             return open_database(client);
         }
     }

@@ -12,13 +12,14 @@ struct client {
     int ports[NODES];     // node i (1 to NODES) listens on 127.0.0.1, at ports[i - 1]
     const char *database; // opened by client_connect()
     int fd;               // -1 while disconnected
+    int timeout_ms;       // for each request; 0 means one second
     int node;             // the most recently connected node
     uint64_t errcode;     // the code and the message of the last FAILURE response
     char errmsg[128];
     uint8_t response[256];
 };
 
-// Connects to the leader and opens the database. Does nothing if the client is already connected.
+// Connects to the leader and opens the database. Does nothing if the client is still connected.
 int client_connect(struct client *client);
 void client_close(struct client *client);
 

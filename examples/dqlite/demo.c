@@ -1,4 +1,4 @@
-// Four clients insert rows into a three-node dqlite cluster while its leader is killed and frozen.
+// Five clients insert rows into a three-node dqlite cluster while its leader is killed and frozen.
 // Each client uses a separate database and one of the retry loops in insert.h. Afterwards, the
 // reported outcomes are compared with the stored rows.
 //
@@ -8,7 +8,6 @@
 // the demo could not run.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
-#include <derrno/dqlite.h>
 #include <dqlite.h>
 #include <pthread.h>
 #include <signal.h>
@@ -25,7 +24,7 @@
 
 #include "insert.h"
 
-enum { MAX_FAULTS = 1000, WRITERS = 4 };
+enum { MAX_FAULTS = 1000, WRITERS = 5 };
 
 static void die(const char *what) {
     fprintf(stderr, "demo: %s\n", what);
@@ -102,14 +101,6 @@ static bool reconnect(struct client *client) {
     return client_connect(client) == CLIENT_OK;
 }
 
-// An attempt that timed out may have been applied, and the next one then finds the role assigned.
-static bool join(struct client *client, int node) {
-    const int rv = client_add_voter(client, node);
-    const struct derrno_status code =
-        derrno_from_dqlite_client(rv, client->errcode, client->errmsg);
-    return rv == CLIENT_OK || derrno_kind(derrno_classify(code)) == DERRNO_KIND_ALREADY_EXISTS;
-}
-
 // Runs an idempotent statement.
 static void exec(struct client *client, const char *sql) {
     WAIT_UNTIL(reconnect(client) && client_exec(client, sql) == CLIENT_OK, "a statement succeeds");
@@ -147,7 +138,7 @@ struct writer {
 };
 
 static enum derrno_outcome insert_with_key(struct client *client, int id) {
-    return insert(client, id, false);
+    return insert(client, id, 0);
 }
 
 static struct writer writers[WRITERS] = {
@@ -157,6 +148,10 @@ static struct writer writers[WRITERS] = {
      .database = "plain",
      .insert = insert_without_key,
      .uses_derrno = true},
+    {.name = "by hand with a key",
+     .database = "manual",
+     .insert = insert_with_key_by_hand,
+     .has_key = true},
     {.name = "derrno with a key",
      .database = "keyed",
      .insert = insert_with_key,
@@ -258,7 +253,7 @@ int main(int argc, char **argv) {
     }
     struct client admin = open_database("admin", false);
     for (int node = 2; node <= NODES; node++) {
-        WAIT_UNTIL(client_connect(&admin) == CLIENT_OK && join(&admin, node), "a node joins");
+        WAIT_UNTIL(join(&admin, node), "a node joins");
     }
 
     for (int i = 0; i < WRITERS; i++) {
@@ -267,7 +262,7 @@ int main(int argc, char **argv) {
             die("a thread did not start");
         }
     }
-    printf("Four clients insert rows into a three-node dqlite cluster while its leader fails:\n ");
+    printf("Five clients insert rows into a three-node dqlite cluster while its leader fails:\n ");
     for (int i = 0; i < faults; i++) {
         fault = i;
         fail_leader(&admin, i % 2 == 1);
@@ -283,7 +278,7 @@ int main(int argc, char **argv) {
     }
     puts("\nlost: reported as done, but not stored. phantom: reported as failed, but stored.\n"
          "in doubt: the client was told that the write may or may not be stored.\n"
-         "The loop with a key is in examples/dqlite/insert.c.");
+         "The loops are in examples/dqlite; start with insert.c.");
     for (int node = 1; node <= NODES; node++) {
         kill_node(node);
     }

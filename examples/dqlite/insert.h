@@ -7,16 +7,21 @@
 
 #include "client.h"
 
-// insert.c. Set `resent` if an earlier call with this ID ended in doubt.
+// insert.c. Pass DERRNO_FACT_RESENT if an earlier call with this ID ended in doubt.
 extern const char SCHEMA[];
-enum derrno_outcome insert(struct client *client, int id, bool resent);
-enum derrno_outcome insert_and_count(struct client *client, int id, bool resent); // a transaction
+enum derrno_outcome insert(struct client *client, int id, uint32_t facts);
+enum derrno_outcome insert_and_count(struct client *client, int id, uint32_t facts);
 
 // without_key.c
+enum derrno_outcome exec_without_key(struct client *client, const char *sql);
 enum derrno_outcome insert_without_key(struct client *client, int id);
 
 // without_derrno.c
 enum derrno_outcome insert_naively(struct client *client, int id);
 enum derrno_outcome insert_carefully(struct client *client, int id);
+enum derrno_outcome insert_with_key_by_hand(struct client *client, int id);
+
+// join.c. Makes one attempt to add a voter to the cluster, and returns whether it is one now.
+bool join(struct client *client, int node);
 
 #endif

@@ -40,3 +40,17 @@ enum derrno_outcome insert_carefully(struct client *client, int id) {
     }
     return DERRNO_FAILED;
 }
+
+// Retries on every error, which the key makes safe. It reads no codes, so it also retries an error
+// that cannot go away, and cannot say that a write failed.
+enum derrno_outcome insert_with_key_by_hand(struct client *client, int id) {
+    char sql[80];
+    snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d) ON CONFLICT (id) DO NOTHING", id);
+    for (const time_t deadline = time(NULL) + 30; time(NULL) < deadline; usleep(PAUSE_US)) {
+        if (client_connect(client) == CLIENT_OK && client_exec(client, sql) == CLIENT_OK) {
+            return DERRNO_DONE;
+        }
+        client_close(client);
+    }
+    return DERRNO_IN_DOUBT;
+}

@@ -5,10 +5,8 @@
 
 #include "insert.h"
 
-enum derrno_outcome insert_without_key(struct client *client, int id) {
+enum derrno_outcome exec_without_key(struct client *client, const char *sql) {
     struct derrno_retry retry;
-    char sql[64];
-    snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
     DERRNO_RETRY(&retry, .timeout_ms = 30000,
                  .operation = DERRNO_OP_WRITE | DERRNO_OP_NEW_SESSION) {
         if (derrno_retry_lost_leader(&retry) ||
@@ -23,4 +21,10 @@ enum derrno_outcome insert_without_key(struct client *client, int id) {
         derrno_retry_report(&retry, derrno_from_dqlite_client(rv, client->errcode, client->errmsg));
     }
     return derrno_retry_outcome(&retry);
+}
+
+enum derrno_outcome insert_without_key(struct client *client, int id) {
+    char sql[64];
+    snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
+    return exec_without_key(client, sql);
 }

@@ -1,4 +1,4 @@
-"""Loads the recipes in examples/dqlite/insert.c. As a scenario, runs them across a transfer."""
+"""Loads the recipes in examples/dqlite. As a scenario, checks what the fault matrix does not."""
 
 import ctypes
 import functools
@@ -9,7 +9,10 @@ import threading
 import derrno
 import nodes
 from process import ROOT, SERVERS, until
+from relay import REQUESTS, Relay
+from wire import ASSIGN, CLUSTER, text, word
 
+SPARE = 2  # the role of a node that has been added, but not promoted
 _THREAD = threading.local()
 
 
@@ -42,34 +45,51 @@ def write(path, ports, database, is_transaction, value, on_error):
     return load(path).write_order(ports, database.encode(), is_transaction, value).decode()
 
 
+def join_late(library):
+    """The request that promotes a node arrives after the demo's client has timed out."""
+    node = nodes.PORTS.index(nodes.followers(nodes.connect_to_leader()[0])[0]) + 1
+    relays = [Relay(port) for port in nodes.PORTS]
+    ports = (ctypes.c_int * len(relays))(*(relay.port for relay in relays))
+
+    def assign(role):
+        link = nodes.latest()
+        link.ask(ASSIGN, word(node), word(role))
+        return text(nodes.ADDRESSES[node - 1]) + word(role) in link.must(CLUSTER, word(1))
+
+    def drop_promotions(count):
+        for relay in relays:
+            relay.inject("drop", REQUESTS, bytes([ASSIGN, 0, 0, 0]) + word(node), count)
+
+    def times_out():
+        assert not library.join_once(ports, node), "a spare was reported as a voter"
+        return any(relay.injected for relay in relays)
+
+    until("the node is a spare", lambda: assign(SPARE))
+    drop_promotions(1)
+    until("the promotion times out", times_out)
+    drop_promotions(0)
+    until("the promotion is delivered", lambda: assign(nodes.VOTER))
+    until("the demo sees that the node has joined", lambda: library.join_once(ports, node))
+    print("a join that is applied after its timeout: joined")
+
+
 def main():
     nodes.start(*sys.argv[1:])
-    path, values = build(sys.argv[2]), iter(range(1, 1000))
-    until("the tables exist", lambda: nodes.latest().sql(load(path).schema().decode()) or True)
+    path = build(sys.argv[2])
 
     def run(is_transaction, value):
-        codes = []
-        outcome = write(path, nodes.PORTS, "db", is_transaction, value, codes.append)
-        count = f"SELECT count(*) FROM orders WHERE id = {value}"
-        (stored,) = until("the order is read", lambda: [nodes.latest().number(count)])
-        return f"{outcome}, {stored} stored", codes
+        return write(path, nodes.PORTS, "db", is_transaction, value, lambda code: None)
 
-    def after_transfer(is_transaction):
-        run(is_transaction, next(values))  # leaves the client connected to the leader
-        port, link = nodes.connect_to_leader()
-        nodes.transfer(link, nodes.followers(port)[0])
-        result, codes = run(is_transaction, next(values))
-        return any(code.kind == "not_leader" for code in codes) and result
+    def number(sql):
+        return until("the database is read", lambda: [nodes.latest().number(sql)])[0]
 
-    for name, is_transaction in ("an insert", False), ("a transaction", True):
-        result = until("a former leader rejects a write", lambda: after_transfer(is_transaction))
-        print(f"{name} that a former leader rejects: {result}")
-    settle = "INSERT OR IGNORE INTO settled VALUES (1000)"
-    until("an ID is settled", lambda: nodes.latest().sql(settle) or True)
-    print("a copy that arrives after its ID was settled:", run(False, 1000)[0])
-    for is_transaction in False, True:
-        run(is_transaction, value := next(values))
-        print("a second call with the same ID:", run(is_transaction, value)[0])
+    until("an insert into a missing table fails", lambda: run(False, 1) == "failed")
+    until("the tables exist", lambda: nodes.latest().sql(load(path).schema().decode()) or True)
+    for _ in range(2):
+        until("the transaction is done", lambda: run(True, 1) == "done")
+        stored, counted = number("SELECT count(*) FROM orders"), number("SELECT orders FROM totals")
+        print(f"a transaction with the ID 1: {stored} stored, {counted} counted")
+    join_late(load(path))
 
 
 if __name__ == "__main__":

@@ -12,11 +12,13 @@ static struct derrno_status observed(struct derrno_status code) {
     return code;
 }
 
-#define derrno_retry_report(retry, code) derrno_retry_report(retry, observed(code))
+#define derrno_retry_report_attempt(retry, attempt) \
+    (observed((attempt).status), derrno_retry_report_attempt(retry, attempt))
 #define derrno_retry_report_unsent(retry, code) derrno_retry_report_unsent(retry, observed(code))
 
 #include "../../../examples/dqlite/client.c"
 #include "../../../examples/dqlite/insert.c"
+#include "../../../examples/dqlite/join.c"
 
 void set_observer(void (*observer)(const char *code)) { observe = observer; }
 
@@ -28,6 +30,14 @@ const char *write_order(const int ports[NODES], const char *database, bool is_tr
     memcpy(client.ports, ports, sizeof client.ports);
     client.database = database;
     const enum derrno_outcome outcome =
-        (is_transaction ? insert_and_count : insert)(&client, id, false);
+        (is_transaction ? insert_and_count : insert)(&client, id, 0);
     return outcome == DERRNO_DONE ? "done" : outcome == DERRNO_FAILED ? "failed" : "in doubt";
+}
+
+int join_once(const int ports[NODES], int node) {
+    struct client client = {.database = "db", .fd = -1};
+    memcpy(client.ports, ports, sizeof client.ports);
+    const bool joined = join(&client, node);
+    client_close(&client);
+    return joined;
 }
