@@ -5,6 +5,7 @@ It is the only fault proxy of the tests. Rust and Go use it through remote.py.
 
 import collections
 import contextlib
+import ctypes
 import socket
 import struct
 import threading
@@ -14,6 +15,10 @@ from process import free_port
 LINGER = 0.5  # how long a connection stays open after its delayed requests, in seconds
 REQUESTS, RESPONSES = "requests", "responses"
 RESET_ON_CLOSE = struct.pack("ii", 1, 0)  # SO_LINGER with a timeout of zero
+SO_ATTACH_FILTER, SO_MEMINFO = 26, 55
+MEMINFO_DROPS = struct.Struct("32xI")
+# Classic BPF: load the TCP flags; if SYN is set, drop the packet; otherwise keep all of it.
+DROP_SYN = (0x30, 0, 0, 13), (0x45, 0, 1, 0x02), (0x06, 0, 0, 0), (0x06, 0, 0, 0xFFFFFFFF)
 
 Fault = collections.namedtuple("Fault", "action direction marker after")
 
@@ -45,6 +50,15 @@ class Connection:
         self.armed = None  # the fault whose `after` marker this connection has sent
         self.resets = False
 
+    def disconnect(self, reset=False):
+        """Ends the client's side of the connection."""
+        self.resets = reset
+        if reset:
+            # Closing sends the reset. Shutting down the sending side would send a FIN first.
+            with contextlib.suppress(OSError):
+                self.client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, RESET_ON_CLOSE)
+        _shut_down(self.client, socket.SHUT_RD if reset else socket.SHUT_RDWR)
+
 
 class Relay:
     """Forwards connections from `self.port` to the loopback port `target`.
@@ -54,9 +68,13 @@ class Relay:
     reset, even if it is still sending.
 
     All traffic in the directions that are in the set `discarding` goes to `discarded` instead.
+
+    `intercept(connection, direction, data)` returns the bytes to deliver instead of a message, and
+    may block. It is also called with no data when a direction ends.
     """
 
-    def __init__(self, target, framing=None, half_close=False):
+    def __init__(self, target, framing=None, half_close=False, intercept=None):
+        self.intercept = intercept or (lambda connection, direction, data: data)
         self.target, self.port = target, free_port()
         self.read, self.half_close = FRAMINGS[framing], half_close
         self.flowing, self.dropping = threading.Event(), False
@@ -125,6 +143,18 @@ class Relay:
             yield
         finally:
             self._listen()
+
+    def stall_connects(self):
+        """Leaves new connects unanswered until `rejecting` refuses them. Unlike a refused connect,
+        a stalled one can be observed, with `stalled_connects`.
+        """
+        code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *op) for op in DROP_SYN))
+        program = struct.pack("HP", len(DROP_SYN), ctypes.addressof(code))
+        self.listener.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, program)
+
+    def stalled_connects(self):
+        counters = self.listener.getsockopt(socket.SOL_SOCKET, SO_MEMINFO, MEMINFO_DROPS.size)
+        return MEMINFO_DROPS.unpack(counters)[0]
 
     @contextlib.contextmanager
     def partitioned(self, is_cut_off):
@@ -209,20 +239,19 @@ class Relay:
                 self._hold(connection, direction)
                 action = self._action(connection, direction, data)
                 if action is None:
-                    sink.sendall(data)
+                    if data := self.intercept(connection, direction, data):
+                        sink.sendall(data)
                 elif action != "drop":
                     connection.resets = action == "reset"
-                    return
+                    break
+        self.intercept(connection, direction, b"")
 
     def _serve(self, connection):
         client = connection.client
 
         def disconnect_client():
             if connection.resets:
-                # Closing sends the reset. Shutting down the sending side would send a FIN first.
-                with contextlib.suppress(OSError):
-                    client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, RESET_ON_CLOSE)
-                _shut_down(client, socket.SHUT_RD)
+                connection.disconnect(reset=True)
             else:
                 _shut_down(client, socket.SHUT_WR if self.half_close else socket.SHUT_RDWR)
 

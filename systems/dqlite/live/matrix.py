@@ -1,0 +1,87 @@
+"""The fault matrix's backend for dqlite: three nodes, and a database for each cell."""
+
+import re
+import struct
+import subprocess
+
+import nodes
+from model import NO_SESSION, Backend
+from process import ROOT, TIMEOUT, NotYet, free_port, until
+from wire import EXEC, EXEC_SQL, VERSION, Link, leader, pkg_config, word
+
+LATENCY_MS = 500  # so high that a busy machine causes no election
+SNAPSHOT_THRESHOLD = 1 << 20  # never reached
+HEADER = struct.Struct("<IB3x")  # the number of words, and the type
+DEFERRED = """CREATE TABLE parent (id INTEGER PRIMARY KEY);
+CREATE TABLE child (id REFERENCES parent DEFERRABLE INITIALLY DEFERRED);
+CREATE TRIGGER a AFTER INSERT ON log WHEN NEW.n + 0 = {0} BEGIN INSERT INTO child VALUES (1); END;
+CREATE TRIGGER b AFTER INSERT ON orders WHEN NEW.id = {0} BEGIN INSERT INTO child VALUES (1); END"""
+
+
+def recipe_schema():
+    source = (ROOT / "examples/dqlite/insert.c").read_text()
+    return "".join(re.findall('"(.*)"', re.search(r'SCHEMA\[\] =(.*?");\n', source, re.S)[1]))
+
+
+class Servers(Backend):
+    title = f"dqlite {VERSION}"
+    absent = NO_SESSION | {"commit_conflict": "a database has one writer at a time"}
+
+    def __init__(self, directory):
+        (libraries,), program = pkg_config("--variable=libdir"), directory / "node"
+        flags = [*pkg_config("--cflags", "--libs"), f"-Wl,-rpath,{libraries}"]
+        source = ROOT / "systems/dqlite/live/node.c"
+        subprocess.run(["gcc", source, "-o", program, *flags], check=True)
+        self.ports = [free_port() for _ in range(3)]
+        nodes.start(program, directory, *self.ports, settings=(LATENCY_MS, SNAPSHOT_THRESHOLD))
+
+    def on_leader(self, cell, method, sql):
+        def run():
+            if not (port := leader(self.ports)):
+                raise NotYet("there is no leader")
+            link = Link(port, TIMEOUT, cell.name)
+            with link.socket:
+                link.number("SELECT 1")  # makes a new leader apply its log
+                return [method(link, sql)]
+
+        return until(f"the leader runs {sql}", run)[0]
+
+    def prepare(self, cell):
+        schema = cell.client.schema or recipe_schema()
+        self.on_leader(cell, Link.sql, f"CREATE TABLE IF NOT EXISTS log (n);{schema}")
+        return cell.name
+
+    def rewrite(self, cell, response):
+        for relay in cell.relays:  # all ports have five digits
+            response = response.replace(b":%d\0" % relay.target, b":%d\0" % relay.port)
+        return response
+
+    def is_write(self, cell, request):
+        return super().is_write(cell, request) or word(int(cell.key)) in request
+
+    def commits(self, cell, sent):
+        if b"BEGIN" in sent and b"COMMIT" not in sent:
+            return False
+        sent, kind = sent.removeprefix(word(1)), None  # the protocol version
+        while len(sent) > HEADER.size:
+            words, kind = HEADER.unpack_from(sent)
+            sent = sent[HEADER.size + 8 * words :]
+        return kind in (EXEC, EXEC_SQL)
+
+    def count(self, cell, key):
+        rows = "SELECT n FROM log UNION ALL SELECT id FROM orders"
+        sql = f"SELECT count(*) FROM ({rows}) WHERE n + 0 = {key}"
+        return self.on_leader(cell, Link.number, sql)
+
+    def fail_commit(self, cell, once):
+        self.on_leader(cell, Link.sql, DEFERRED.format(cell.key))
+        return b"FOREIGN KEY"
+
+    def change_leader(self, cells):
+        old, _ = nodes.connect_to_leader()
+
+        def has_moved():
+            port, link = nodes.connect_to_leader()
+            return port != old or nodes.transfer(link, nodes.followers(old)[0])
+
+        until("another node leads", has_moved)

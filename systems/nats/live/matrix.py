@@ -1,0 +1,74 @@
+"""The fault matrix's backend for JetStream: three servers, of which clients see the first."""
+
+import subprocess
+
+import servers
+from model import NO_COMMIT, NO_SESSION, Backend
+from process import free_port, nats_server, until
+
+# Only the cells that change the leader use replicas, so that the others cannot meet an election.
+SINGLE, REPLICATED = "single", "replicated"
+
+
+def stream_of(cell):
+    return REPLICATED if cell.fault == "leader_change" else SINGLE
+
+
+class Servers(Backend):
+    framing = "nats"
+    independent_messages = reconnects_when_idle = True
+    # A request keeps waiting for its reply while the client reconnects.
+    needs_timeout = (
+        *Backend.needs_timeout,
+        *("reply_reset", "reply_partial", "reply_refused", "leader_change"),
+    )
+    absent = NO_COMMIT | NO_SESSION
+
+    def __init__(self, directory):
+        version = subprocess.check_output([*nats_server(), "-v"], text=True).split("v")[-1]
+        self.title = f"NATS JetStream {version.strip()}"
+        # With `relay`, the servers do not advertise addresses that would bypass a cell's relay.
+        servers.start(directory, *(free_port() for _ in range(6)), relay=lambda _, port: port)
+        self.ports = list(servers.PORTS)[:1]
+        # A bucket keeps a history, so that a second copy can be counted.
+        bucket = dict(max_msgs_per_subject=64, discard="new", allow_rollup_hdrs=True)
+        for name, replicas in (SINGLE, 1), (REPLICATED, 3):
+            for stream, subject, more in (name, name, {}), (f"KV_{name}", f"$KV.{name}", bucket):
+                config = dict(name=stream, subjects=[f"{subject}.>"], num_replicas=replicas)
+                servers.ask(f"STREAM.CREATE.{stream}", config | more)
+                servers.leader(stream)
+
+    def prepare(self, cell):
+        return stream_of(cell)
+
+    def subjects(self, cell, key):
+        name = stream_of(cell)
+        return {name: f"{name}.{key}", f"KV_{name}": f"$KV.{name}.{key}"}
+
+    def is_write(self, cell, request):
+        subjects = self.subjects(cell, cell.key).values()
+        return any(f"PUB {subject} ".encode() in request for subject in subjects)
+
+    def is_reply(self, cell, response):
+        return response.startswith((b"MSG", b"HMSG"))
+
+    def count(self, cell, key):
+        def from_leader(stream, subject):
+            info = servers.ask(f"STREAM.INFO.{stream}", {"subjects_filter": subject})
+            return info["cluster"].get("leader") and info["state"]
+
+        states = (
+            until("the leader answers", lambda: from_leader(stream, subject))
+            for stream, subject in self.subjects(cell, key).items()
+        )
+        return sum(sum(state.get("subjects", {}).values()) for state in states)
+
+    def change_leader(self, cells):
+        for stream in REPLICATED, f"KV_{REPLICATED}":
+            old = servers.leader(stream)
+
+            def has_moved():
+                servers.ask(f"STREAM.LEADER.STEPDOWN.{stream}")
+                return servers.leader(stream) != old
+
+            until(f"{stream} has another leader", has_moved)
