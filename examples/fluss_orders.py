@@ -11,13 +11,13 @@ import sys
 import derrno
 import fluss
 import pyarrow
-from recipes.fluss_tables import APPEND, Table
+from recipes.fluss_tables import APPEND, write
 
 ORDERS = fluss.TablePath("fluss", "orders")
 
 
 @derrno.retry(120, "idempotent")
-async def create_table(bootstrap):
+async def connect_and_create_table(bootstrap):
     connection = await fluss.FlussConnection.create(fluss.Config({"bootstrap.servers": bootstrap}))
     columns = pyarrow.schema([("id", pyarrow.int64()), ("item", pyarrow.string())])
     descriptor = fluss.TableDescriptor(
@@ -25,14 +25,14 @@ async def create_table(bootstrap):
         properties=APPEND | {"table.replication.factor": "3"},
     )
     await connection.get_admin().create_table(ORDERS, descriptor, ignore_if_exists=True)
+    return connection
 
 
 async def main(bootstrap):
-    await create_table(bootstrap)
-    orders = Table(bootstrap, ORDERS)
+    connection = await connect_and_create_table(bootstrap)
     while line := await asyncio.to_thread(sys.stdin.readline):
         # This raises derrno.InDoubt if the cluster does not recover before the deadline.
-        await orders.write({"id": int(line), "item": "tea"})
+        await write(connection, ORDERS, {"id": int(line), "item": "tea"})
         print(f"order {int(line)}: stored", flush=True)
 
 

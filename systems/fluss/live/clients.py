@@ -59,8 +59,8 @@ class Client:
         """Retries an operation until it succeeds, and returns its output. A write may be applied
         more than once.
 
-        In pyfluss 1.0.0, a write that is sent during a leader change can stall permanently. A
-        stalled write is therefore retried on a new connection.
+        In pyfluss and fluss-rs 1.0.0, a write stalls if a leader change makes the client forget the
+        table. A stalled write is therefore retried on a new connection.
         """
 
         def attempt():
@@ -146,15 +146,15 @@ def as_row(fields):
 class Connection:
     """Implements the operations with pyfluss."""
 
-    async def connect(self, bootstrap, retries, idempotent, acks, password):
-        config = fluss.Config(
-            {
-                "bootstrap.servers": bootstrap,
-                "writer.retries": str(retries),
-                "writer.enable-idempotence": idempotent,
-            }
-        )
-        config.writer_acks, config.writer_batch_timeout_ms = acks, 10
+    # A dropped connection that has an unsent write can spin forever; see docs/systems/fluss.md.
+    kept = []
+
+    async def connect(self, bootstrap, retries=None, idempotent="true", acks="all", password=""):
+        """Without `retries`, the writer has its default settings."""
+        config = fluss.Config({"bootstrap.servers": bootstrap})
+        if retries is not None:
+            config.writer_retries, config.writer_enable_idempotence = retries, idempotent == "true"
+            config.writer_acks, config.writer_batch_timeout_ms = acks, 10
         if password:
             (
                 config.security_protocol,
@@ -162,6 +162,7 @@ class Connection:
                 config.security_sasl_password,
             ) = "sasl", "guest", password
         self.connection = await fluss.FlussConnection.create(config)
+        self.kept.append(self.connection)
         self.admin, self.tables = self.connection.get_admin(), {}
 
     async def open(self, table):

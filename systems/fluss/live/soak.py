@@ -13,7 +13,7 @@ import derrno
 import fluss
 import process
 import pyarrow
-from driver import NETWORK_FAULTS, Driver, Failed, Writer, frozen_by
+from driver import Driver, Failed, Writer, frozen_by
 from recipes import fluss_tables
 from writers import VALUES_PER_LANE
 
@@ -23,17 +23,13 @@ TABLES = (TABLE, *(f"fluss.{recipe}" for recipe in RECIPES))
 OPENING = threading.Lock()
 
 
-def connect_request(bootstrap, retries, idempotent):
-    return "connect", bootstrap, retries, str(idempotent).lower(), "all", ""
-
-
 @functools.cache
-def connected(bootstrap, retries, idempotent):
+def connected(bootstrap, retries=None, idempotent=True):
     """Returns a client with the connection "shared". All lanes share the client, so that several
     batches are in flight.
     """
     client = clients.Python()
-    for request in (connect_request(bootstrap, retries, idempotent), ("open", TABLE)):
+    for request in ("connect", bootstrap, retries, str(idempotent).lower()), ("open", TABLE):
         # The soak runner enforces a timeout.
         while client.start("shared", *request).result().code is not None:
             time.sleep(1)
@@ -44,21 +40,17 @@ def connect(**settings):
     return (connect_recipe if "recipe" in settings else connect_raw)(**settings)
 
 
-@functools.cache
-def event_loop():
-    return clients.Python().loop
-
-
 @contextlib.contextmanager
 def connect_recipe(bootstrap, recipe):
     """Each lane appends new keys, or upserts increasing versions of one key."""
-    table = fluss_tables.Table(bootstrap, fluss.TablePath("fluss", recipe))
     with OPENING:
-        loop = event_loop()
+        client = connected(bootstrap)
+    connection, path = client.connections["shared"].connection, fluss.TablePath("fluss", recipe)
 
     def write(value):  # the task inherits this thread's context, which records the errors
         row = {"id": value if recipe == "append" else value // VALUES_PER_LANE, "version": value}
-        asyncio.run_coroutine_threadsafe(table.write(row), loop).result()
+        call = fluss_tables.write(connection, path, row)
+        asyncio.run_coroutine_threadsafe(call, client.loop).result()
 
     yield write
 
@@ -74,8 +66,7 @@ def connect_raw(**settings):
         try:
             code, text = client.start("shared", "append", TABLE, value).result(patience)
         except TimeoutError:
-            if settings["retries"]:  # a writer can stall for good, so replace the connection
-                client.start("shared", *connect_request(**settings))
+            client.start("shared", "open", TABLE)  # see below
             raise Failed(derrno.no_response(), "the write did not end") from None
         if code is None:
             return
@@ -90,14 +81,10 @@ def connect_raw(**settings):
 class Cluster(Driver):
     name = "Fluss"
     faults = (
-        "kill",
-        "restart",
-        "fill_disk",
-        "outage",
-        *NETWORK_FAULTS,
-        *5 * ["partition", "delay_replies", "freeze"],
-        *16 * ["reject", "drop_replies", "delay_requests"],
-    )  # the JVM is slow to start
+        *("restart", "fill_disk", "outage", "disconnect"),
+        *4 * ["kill", "partition", "delay_replies", "freeze"],
+        *6 * ["reject", "drop_replies", "delay_requests"],
+    )
     slow_faults = ("kill", "restart", "fill_disk", "outage", "disconnect")
     faults_per_round = len(faults)
     duration = (0.7, 3)
