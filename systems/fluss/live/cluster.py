@@ -1,4 +1,4 @@
-"""A Fluss cluster on loopback: ZooKeeper, a coordinator and three tablet servers."""
+"""A Fluss cluster on loopback: ZooKeeper, a coordinator and tablet servers."""
 
 import contextlib
 import functools
@@ -108,7 +108,13 @@ class Fluss:
     """
 
     def __init__(
-        self, directory, settings, advertise=same, plugins=None, to_peers=lambda _, port: port
+        self,
+        directory,
+        settings,
+        advertise=same,
+        plugins=None,
+        to_peers=lambda _, port: port,
+        tablets=3,
     ):
         self.directory, self.plugins, port = directory, plugins, free_port()
         (directory / "zoo.cfg").write_text(
@@ -134,7 +140,7 @@ class Fluss:
             self, "coordinator", "coordinator.CoordinatorServer", "/coordinators/active", {}
         )
         self.tablets = []
-        for number in range(3):
+        for number in range(tablets):
             own = {"tablet-server.id": number, "data.dir": directory / f"data-{number}"}
             self.tablets.append(
                 Node(
@@ -213,8 +219,13 @@ class Fluss:
         with contextlib.suppress(NoNodeError):
             return self.read(f"/tabletservers/tables/{self.table_id(table)}/buckets/0/leader_isr")
 
+    def segments(self, node, table):
+        """Returns a replica's log segment files."""
+        directory = self.directory / f"data-{self.tablets.index(node)}"
+        return list(directory.glob(f"*/*-{self.table_id(table)}/log-0/*.log"))
+
     def replicas(self, table):
-        """Waits until all three replicas are in sync. Returns the leader, followed by the other
+        """Waits until all replicas are in sync. Returns the leader, followed by the other
         replicas in election order.
         """
 
@@ -222,7 +233,7 @@ class Fluss:
         def in_sync():
             return (
                 (bucket := self.bucket(table))
-                and len({bucket["leader"], *bucket["isr"]} - {-1}) == 3
+                and len({bucket["leader"], *bucket["isr"]} - {-1}) == len(self.tablets)
                 and bucket
             )
 

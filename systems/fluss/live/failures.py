@@ -14,7 +14,7 @@ ONCE = {"retries": 0, "idempotent": False}
 
 def log_size(stage, node, table):
     """Returns the size of a replica's log in bytes, including uncommitted records."""
-    return sum(path.stat().st_size for path in stage.segments(node, table))
+    return sum(path.stat().st_size for path in stage.fluss.segments(node, table))
 
 
 def until_replicated(stage, table, leader, successor, size):

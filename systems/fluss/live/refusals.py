@@ -208,7 +208,7 @@ def recreated_table(stage):
 def corrupt_log(stage):
     leader, *_ = stage.create(table := "fluss.corrupt")
     stage.read(table)
-    (segment,) = stage.segments(leader, table)
+    (segment,) = stage.fluss.segments(leader, table)
     with open(segment, "r+b") as file:
         file.seek(-1, os.SEEK_END)
         file.write(b"x")

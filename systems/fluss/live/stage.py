@@ -49,11 +49,6 @@ class Stage:
         self.python.connect("reader", self.fluss.bootstrap)
         return collections.Counter(self.python.read("reader", table))
 
-    def segments(self, node, table):
-        """Returns a replica's log segment files."""
-        directory = self.fluss.directory / f"data-{self.fluss.tablets.index(node)}"
-        return list(directory.glob("{}/{}-*/log-0/*.log".format(*table.split("."))))
-
     def show(self, what, results, refine=as_reported):
         """Prints each client's error, one line per distinct code. Returns the codes by client."""
         codes, groups = {}, collections.defaultdict(list)

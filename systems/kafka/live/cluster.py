@@ -1,4 +1,4 @@
-"""Runs a Kafka cluster of one controller and three brokers."""
+"""Runs a Kafka cluster of one controller and its brokers."""
 
 import collections
 import contextlib
@@ -110,8 +110,8 @@ class Kafka:
     listeners.
     """
 
-    def __init__(self, directory, settings):
-        ports = [free_port() for _ in range(4)]
+    def __init__(self, directory, settings, brokers=3):
+        ports = [free_port() for _ in range(1 + brokers)]
         settings = {"controller.quorum.voters": f"0@127.0.0.1:{ports[0]}", **settings}
         self.controller, *self.brokers = (
             Node(directory, number, port, settings) for number, port in enumerate(ports)
@@ -131,7 +131,7 @@ class Kafka:
             f"a broker did not start; see {directory}"
         )
         self.admin, self.numbers = AdminClient(self.client), itertools.count(1)
-        until("all brokers are registered", lambda: len(self.metadata().brokers) == 3)
+        until("all brokers are registered", lambda: len(self.metadata().brokers) == brokers)
 
     def close(self):
         for node in *self.brokers, self.controller:
@@ -154,7 +154,7 @@ class Kafka:
         return self.brokers[number - 1]
 
     def await_in_sync(self, topic):
-        until(f"all replicas of {topic} are in sync", lambda: len(self.partition(topic).isrs) == 3)
+        until(f"{topic} is in sync", lambda: len(self.partition(topic).isrs) == len(self.brokers))
 
     def unique(self, prefix):
         """Returns a name that has not been used before."""
@@ -168,8 +168,9 @@ class Kafka:
             name or self.unique("topic"),
             {key: str(value) for key, value in dict(config).items()},
         )
+        replicas = [broker.number for broker in self.brokers]
         self.admin.create_topics(
-            [NewTopic(name, 1, replica_assignment=[[1, 2, 3]], config=config)]
+            [NewTopic(name, 1, replica_assignment=[replicas], config=config)]
         )[name].result(TIMEOUT)
         for broker in self.brokers:
             until(f"broker {broker.number} has {name}", (broker.data / f"{name}-0").exists)
