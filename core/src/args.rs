@@ -134,6 +134,7 @@ impl Args {
     #[inline(always)]
     pub(crate) const fn pack(self) -> PackedArgs {
         let [a, b, c, d] = self.words;
+        // The highest set bit gives the length, so five bits hold both it and the signs.
         [1 << self.len | self.signed as u32, a, b, c, d]
     }
 

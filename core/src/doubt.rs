@@ -228,6 +228,7 @@ impl Doubt {
     /// Returns the reasons that remain, or are added, once these facts are known.
     pub(crate) const fn given(self, facts: Facts) -> Doubt {
         let bits = facts.0 as u8;
+        // A fact from a later release might add a reason, so it cannot be ignored.
         let remaining = if facts.has_unknown() {
             Doubt::UNKNOWN.0
         } else if facts.contains(Facts::NOT_SENT) {

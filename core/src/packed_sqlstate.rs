@@ -10,6 +10,7 @@
 pub const fn pack(text: &[u8]) -> Option<i32> {
     let &[a, b, c, d, e] = text else { return None };
     let packed = bits(a) | bits(b) << 6 | bits(c) << 12 | bits(d) << 18 | bits(e) << 24;
+    // An invalid character is -1, which sets the sign bit after any of these shifts.
     if packed < 0 { None } else { Some(packed) }
 }
 
@@ -37,6 +38,7 @@ pub const fn unpack(native: i32) -> Option<[u8; 5]> {
         text[i] = b'0' + (native >> (6 * i) & 0x3f) as u8;
         i += 1;
     }
+    // Packing again rejects both invalid characters and bits above the fifth one.
     match pack(&text) {
         Some(packed) if packed == native => Some(text),
         _ => None,

@@ -28,6 +28,12 @@ impl Verdict {
     pub const OK: Verdict = Verdict(0);
 
     const UNLISTED: u32 = 1 << 31;
+    const KIND_MASK: u32 = 0xff;
+    const ADVICE_SHIFT: u32 = 8;
+    const EFFECT_SHIFT: u32 = 12;
+    const SEVERITY_SHIFT: u32 = 14;
+    const ORIGIN_SHIFT: u32 = 16;
+    const LOST_SHIFT: u32 = 20;
     const DOUBT_SHIFT: u32 = 24;
     const DOUBT_MASK: u8 = 0b1111;
 
@@ -46,18 +52,15 @@ impl Verdict {
     /// Returns the verdict with its advice replaced.
     #[must_use]
     pub const fn with_advice(self, advice: Advice) -> Verdict {
-        self.replace(8, Advice::MASK, advice.number())
+        self.replace(Verdict::ADVICE_SHIFT, Advice::MASK, advice.number())
     }
 
     /// Returns the verdict with its effect replaced. If the write is then in doubt, the reason is
     /// [unknown](Doubt::UNKNOWN).
     #[must_use]
     pub const fn with_effect(self, effect: Effect) -> Verdict {
-        self.replace(12, Effect::MASK, effect.number()).replace(
-            Verdict::DOUBT_SHIFT,
-            Verdict::DOUBT_MASK,
-            0,
-        )
+        self.replace(Verdict::EFFECT_SHIFT, Effect::MASK, effect.number())
+            .replace(Verdict::DOUBT_SHIFT, Verdict::DOUBT_MASK, 0)
     }
 
     /// Returns the verdict of a failure that is in doubt for these reasons, or that was not applied
@@ -68,6 +71,8 @@ impl Verdict {
         if doubt.bits() == Doubt::NONE.bits() {
             return self.with_effect(Effect::NOT_APPLIED);
         }
+        // No fact about a known reason can settle an unknown one, so the known ones need not be
+        // kept. A doubt without reasons stands for `UNKNOWN`.
         let known = if doubt.contains(Doubt::UNKNOWN) {
             0
         } else {
@@ -97,13 +102,13 @@ impl Verdict {
     /// Returns the verdict with its severity replaced.
     #[must_use]
     pub const fn with_severity(self, severity: Severity) -> Verdict {
-        self.replace(14, Severity::MASK, severity.number())
+        self.replace(Verdict::SEVERITY_SHIFT, Severity::MASK, severity.number())
     }
 
     /// Returns the verdict with its origin replaced.
     #[must_use]
     pub const fn with_origin(self, origin: Origin) -> Verdict {
-        self.replace(16, Origin::MASK, origin.number())
+        self.replace(Verdict::ORIGIN_SHIFT, Origin::MASK, origin.number())
     }
 
     /// Returns the verdict with this origin, unless the verdict is a success or already has an
@@ -121,7 +126,7 @@ impl Verdict {
     /// Returns the verdict with its [`Lost`] field replaced.
     #[must_use]
     pub const fn with_lost(self, lost: Lost) -> Verdict {
-        self.replace(20, Lost::MASK, lost.number())
+        self.replace(Verdict::LOST_SHIFT, Lost::MASK, lost.number())
     }
 
     /// Returns the verdict marked as the fallback for a code that is not in the table. Such a code
@@ -130,6 +135,7 @@ impl Verdict {
     #[must_use]
     pub const fn into_unlisted(self) -> Verdict {
         const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN);
+        // An unknown extension of a success code must not be taken for a success.
         let is_success = self.kind().0 == Kind::OK.0;
         Verdict(if is_success { UNKNOWN.0 } else { self.0 } | Verdict::UNLISTED)
     }
@@ -160,13 +166,13 @@ impl Verdict {
     /// Returns what the caller should do.
     #[must_use]
     pub const fn advice(self) -> Advice {
-        Advice::from_number((self.0 >> 8) as u8)
+        Advice::from_number((self.0 >> Verdict::ADVICE_SHIFT) as u8)
     }
 
     /// Returns whether a write was applied.
     #[must_use]
     pub const fn effect(self) -> Effect {
-        Effect::from_number((self.0 >> 12) as u8)
+        Effect::from_number((self.0 >> Verdict::EFFECT_SHIFT) as u8)
     }
 
     /// Returns whether a failed write may have been applied, that is, whether the effect is
@@ -193,20 +199,20 @@ impl Verdict {
     /// Returns how severe the error is.
     #[must_use]
     pub const fn severity(self) -> Severity {
-        Severity::from_number((self.0 >> 14) as u8)
+        Severity::from_number((self.0 >> Verdict::SEVERITY_SHIFT) as u8)
     }
 
     /// Returns which component reported the error.
     #[must_use]
     pub const fn origin(self) -> Origin {
-        Origin::from_number((self.0 >> 16) as u8)
+        Origin::from_number((self.0 >> Verdict::ORIGIN_SHIFT) as u8)
     }
 
     /// Returns the resource that the error invalidated, which must be replaced before the next
     /// attempt.
     #[must_use]
     pub const fn lost(self) -> Lost {
-        Lost::from_number((self.0 >> 20) as u8)
+        Lost::from_number((self.0 >> Verdict::LOST_SHIFT) as u8)
     }
 
     /// Returns whether the code is missing from the table. If so, the other fields hold the
@@ -219,7 +225,7 @@ impl Verdict {
     /// Returns whether the code is a success. An unlisted code never is.
     #[must_use]
     pub const fn is_ok(self) -> bool {
-        self.0 & (Verdict::UNLISTED | 0xff) == 0
+        self.0 & (Verdict::UNLISTED | Verdict::KIND_MASK) == 0
     }
 }
 

@@ -142,9 +142,8 @@ macro_rules! closed_fields {
 closed_fields! {
     /// Whether a write was applied.
     ///
-    /// The effect assumes that the request was a write, and reflects the worst case across all
-    /// situations in which the code can occur. [`Facts`](crate::Facts) about the call can rule
-    /// situations out.
+    /// The effect assumes that the request was a write. It belongs to a status, not to a code: the
+    /// message, the context and the [`Facts`](crate::Facts) of a call can change it either way.
     Effect {
         /// Not applicable, because nothing failed.
         0 NONE "none"

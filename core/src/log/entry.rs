@@ -64,6 +64,7 @@ static CRC_TABLE: [u32; 16] = {
     while i < table.len() {
         let (mut crc, mut bit) = (i as u32, 0);
         while bit < 4 {
+            // The polynomial of CRC-32, with its bits reversed.
             crc = crc >> 1 ^ if crc & 1 != 0 { 0xedb8_8320 } else { 0 };
             bit += 1;
         }

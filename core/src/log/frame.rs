@@ -29,6 +29,7 @@ const CRC_RESIDUE: u32 = 0xf0b8;
 /// Performs eight steps of the polynomial 0x8408 at once. A table would take 512 bytes.
 #[inline(always)]
 fn crc_step(crc: u32, byte: u8) -> u32 {
+    // The polynomial has so few terms that these shifts replace a table of 512 bytes.
     let x = crc as u8 ^ byte;
     let x = u32::from(x ^ x << 4);
     crc >> 8 ^ x >> 4 ^ x << 3 ^ x << 8
@@ -154,6 +155,7 @@ impl Output for Cursor<'_> {
 impl Output for Frame {
     #[inline(always)]
     fn put(&mut self, byte: u8) {
+        // `MAX_FRAME` is the length of the longest frame, so this cannot fail.
         let _ = self.push(byte);
     }
 
@@ -226,6 +228,7 @@ fn checked_payload<'a>(encoded: &[u8], buffer: &'a mut [u8; MAX_CHUNK]) -> Optio
     let (first, rest) = encoded.split_first()?;
     let (mut until_zero, mut crc) = (first.checked_sub(1)?, CRC_INITIAL);
     for (target, byte) in buffer.iter_mut().zip(rest) {
+        // COBS never produces a zero, so one within the frame means corruption.
         let distance = byte.checked_sub(1)?;
         (*target, until_zero) = if until_zero == 0 {
             (0, distance)
@@ -245,6 +248,7 @@ fn varint(bytes: &mut core::slice::Iter<'_, u8>) -> Option<u32> {
         let byte = *bytes.next()?;
         value |= u32::from(byte & 0x7f) << shift;
         if byte < 0x80 {
+            // The fifth byte has room for only four more bits.
             return (shift < 28 || byte < 0x10).then_some(value);
         }
     }

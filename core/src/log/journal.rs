@@ -98,8 +98,10 @@ impl<'a> RawJournal<'a> {
     fn restore(&self, is_known: bool) -> bool {
         let header = self.header;
         let [first, second] = &header.magic;
+        // Either magic number is enough, so that one corrupt word does not erase the journal.
         let found = is_known || first.get() == MAGIC[0] || second.get() == MAGIC[1];
         for counter in header.counters() {
+            // Writing the value back makes the three copies agree again.
             counter.set(if found { counter.get() } else { 0 });
         }
         if !found {
@@ -109,6 +111,7 @@ impl<'a> RawJournal<'a> {
             self.slots.iter().for_each(Slot::free);
         }
         header.capacity.set(self.slots.len() as u32);
+        // The magic numbers come last, so an interrupted initialization starts again.
         first.set(MAGIC[0]);
         second.set(MAGIC[1]);
         self.repair();
@@ -123,6 +126,8 @@ impl<'a> RawJournal<'a> {
         let (mut kept, mut corrupt) = (sending.unwrap_or(0), 0);
         for slot in self.slots.iter().filter(|slot| !slot.is_free()) {
             let intact = slot.is_intact() || {
+                // A reset may have interrupted a merge. The checksum shows whether the undo words
+                // belong to this slot.
                 copy(&slot.0[BOOTS..], &header.undo);
                 slot.is_intact()
             };
@@ -133,12 +138,14 @@ impl<'a> RawJournal<'a> {
                 && slot.get(META) == outbox.get(META)
                 && slot.get(CHECK) == outbox.get(CHECK)
             {
+                // The reset came after the record was copied to the outbox.
                 slot.free();
             } else {
                 kept = kept.wrapping_add(slot.count());
             }
         }
         let sent = header.sent.get();
+        // The number of dropped events is `logged - sent - kept`, which must not be negative.
         if kept > header.logged.get().wrapping_sub(sent) {
             header.logged.set(sent.wrapping_add(kept));
         }
@@ -159,6 +166,8 @@ impl<'a> RawJournal<'a> {
     #[inline(never)]
     fn insert(&self, event: &Event, level: u32) -> u32 {
         let header = self.header;
+        // The event is counted first, so whatever happens to it, it is either kept or reported as
+        // dropped.
         let logged = header.logged.get_inline().wrapping_add(1);
         header.logged.set(logged);
 
@@ -176,6 +185,7 @@ impl<'a> RawJournal<'a> {
             Some(slot) if slot.level() <= level => slot,
             _ => return 0,
         };
+        // The slot stays free until `commit`, so a reset cannot leave half a record.
         slot.set(META, 0);
         slot.set(KEY, key);
         slot.set(PLACE, place);
@@ -262,6 +272,7 @@ impl<'a> RawJournal<'a> {
             Some(slot) => copy(&outbox.0, &slot.0),
             None if dropped != 0 => {
                 let place = place_of(boot::DROPPED);
+                // No record is left to carry the count of dropped events, so one is made for it.
                 outbox.0.iter().for_each(|word| word.set(0));
                 outbox.set(KEY, key_of(place, boot::DROPPED.native() as u32, 0));
                 outbox.set(PLACE, place);
@@ -272,6 +283,7 @@ impl<'a> RawJournal<'a> {
         }
         header.dropped.set(dropped);
         header.sequence.set(sent);
+        // The seal makes the outbox valid. Only then may the slot be freed.
         header.seal.set(header.computed_seal());
         if let Some(slot) = oldest {
             slot.free();
@@ -343,6 +355,7 @@ impl<'a> RawJournal<'a> {
     /// outbox is empty.
     fn outbox_span(&self) -> Option<u32> {
         let header = self.header;
+        // `confirm` empties the outbox just by advancing `sent`, which a reset cannot split.
         let occupied = header.sequence.get() == header.sent.get()
             && header.seal.get() == header.computed_seal()
             && header.outbox.is_intact();
@@ -392,6 +405,7 @@ fn merge(header: &Header, slot: &Slot, event: &Event) -> bool {
         save(LAST_TIME, c),
         save(CHECK, d),
     );
+    // These are the last words of the slot, so their changes alone give the new checksum.
     let mut change = Checksum::ZERO;
     let mut replace = |index, old: u32, new: u32| {
         slot.set(index, new);
@@ -440,6 +454,8 @@ fn skip_to_key(mut slots: &[Slot], key: u32) -> &[Slot] {
 fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
     let (mut found, mut lowest) = (slots.first()?, u32::MAX);
     for slot in slots {
+        // The subtraction orders the ordinals even if they have wrapped around, and the rotation
+        // puts the level above them. One comparison then ranks by level and by age.
         let value = slot.get(META).wrapping_sub(now).rotate_right(LEVEL_BITS);
         if value < lowest {
             keep_branch();
@@ -452,6 +468,7 @@ fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
 /// Returns the oldest slot, and the total number of events in all slots.
 #[inline(never)]
 fn oldest(slots: &[Slot], logged: u32) -> (Option<&Slot>, u32) {
+    // With all low bits set, subtracting a `meta` never borrows from the ordinal.
     let now = logged << ORDER_SHIFT | ((1 << ORDER_SHIFT) - 1);
     let (mut found, mut highest, mut kept) = (None, 0, 0u32);
     for slot in slots {

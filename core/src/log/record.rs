@@ -174,6 +174,7 @@ impl Record {
         let (shape, native) = (self.shape(), self.status.native());
         put(shape);
         put(self.status.table_domain().number().into());
+        // Zigzag encoding, as in postcard, keeps small negative numbers short.
         put((native << 1 ^ native >> 31) as u32);
         put(self.time);
         if shape & DETAILS != 0 {

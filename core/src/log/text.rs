@@ -24,6 +24,7 @@ impl Record {
     /// ```
     pub fn encode_text<'a>(&self, buffer: &'a mut [u8; MAX_TEXT]) -> &'a str {
         let mut frame = [0; MAX_FRAME];
+        // The brackets take the place of the two delimiters and the trailer.
         let [_, body @ .., _, _] = self.encode_frame(&mut frame) else {
             return "";
         };
@@ -38,6 +39,8 @@ impl Record {
         OPENING.iter().copied().for_each(&mut put);
         let mut bit = 0;
         while bit / 8 < body.len() {
+            // Six bits span at most two bytes. Counting bits avoids a division by 3, for which a
+            // Cortex-M0 has no instruction.
             let pair = byte(bit / 8) << 8 | byte(bit / 8 + 1);
             put(BASE64[pair >> (10 - bit % 8) & 63]);
             bit += 6;

@@ -12,7 +12,8 @@ const FNV_PRIME: u32 = 0x0100_0193;
 /// Tracks the sequence numbers of the records from one device.
 ///
 /// It recognizes a duplicate of any of the last 64 records, and a late record in any of the last 64
-/// gaps. Any other record from the past looks like a restart.
+/// gaps. Any other record from the past looks like a restart. So does a second copy of record 0
+/// after other records, because a device that lost power can send the same bytes.
 ///
 /// ```
 /// use derrno::{Status, Domain, log::{Arrival, Record, Tracker}};
@@ -102,6 +103,7 @@ impl Tracker {
             (Arrival::Gap { missing: ahead }, (first, next))
         } else {
             *self = Tracker::new();
+            // The first records after the restart may still arrive.
             push(&mut self.gaps, (0, sequence));
             (Arrival::Restart { missing: sequence }, (0, next))
         };

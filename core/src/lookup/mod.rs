@@ -306,6 +306,7 @@ impl Status {
             Some(table) => table.verdict_in(self.native(), self.context_number()),
             None => contexts::builtin_verdict(self),
         };
+        // Most statuses have no facts, and firmware that states none does not link `given`.
         match self.facts() {
             Facts::NONE => verdict,
             facts => verdict.given(facts),

@@ -201,6 +201,7 @@ impl Platform {
     pub const fn code(&self, number: i32) -> Option<Code> {
         let mut runs = self.runs;
         while let [(first, natives), rest @ ..] = runs {
+            // A number below the run wraps around, so one comparison covers both ends.
             let index = number.wrapping_sub(*first) as u32 as usize;
             if index < natives.len() && natives[index] != 0 {
                 return Some(Code::new(DOMAIN, natives[index] as i32));

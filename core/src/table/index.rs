@@ -106,11 +106,13 @@ impl Index {
     #[inline(always)]
     const fn in_dense(&self, native: i32) -> u32 {
         let index = self.dense_index(native);
+        // The index is always in range. `get` is not const, and plain indexing could link a panic.
         let verdict = if index < self.dense.len() {
             self.dense[index]
         } else {
             UNKNOWN.bits()
         };
+        // Bit 31 marks a verdict as unlisted.
         verdict | ((native & self.mask != native) as u32) << 31
     }
 
@@ -118,6 +120,7 @@ impl Index {
     /// range.
     #[inline(always)]
     const fn dense_index(&self, native: i32) -> usize {
+        // A number below `low` wraps around to a large index, so one clamp covers both ends.
         let index = (native.wrapping_sub(self.low) & self.mask) as u32 >> self.block;
         let outside = self.dense.len() as u32 - 1;
         (if index < outside { index } else { outside }) as usize

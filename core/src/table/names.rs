@@ -89,6 +89,7 @@ fn equal(a: &[u8], b: &[u8]) -> bool {
 pub fn sum(name: &[u8], halvings: u32) -> u64 {
     let sum = if let (Some(first), Some(last)) = (name.first_chunk(), name.last_chunk()) {
         let middle = word_to(name, (name.len() - 8) / 2 + 8);
+        // The rotations keep equal changes in different words from cancelling each other.
         let ends =
             u64::from_le_bytes(*first).wrapping_add(u64::from_le_bytes(*last).rotate_left(43));
         let sum = ends.wrapping_add(middle.rotate_left(21));
@@ -112,12 +113,14 @@ fn mix_samples(mut sum: u64, name: &[u8], halvings: u32) -> u64 {
     let mut i = 1;
     while i < 2 << halvings {
         let at = (name.len().wrapping_sub(8) as u64).wrapping_mul(i) >> (halvings + 1);
+        // A product mixes only toward the high bits, so the swap brings them back down.
         sum = sum.wrapping_mul(MIX).swap_bytes() ^ word_to(name, (at as usize).wrapping_add(8));
         i += 2;
     }
     sum.wrapping_mul(MIX).swap_bytes()
 }
 
+/// 2^64 divided by the golden ratio, the usual factor for multiplicative hashing.
 const MIX: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Reads the 8 bytes before offset `end`, which must be in range.

@@ -191,6 +191,7 @@ impl Rules {
         let edge = self
             .edges
             .get(self.perfect.slot(Edge::hash_key(parent, key)))?;
+        // A perfect hash maps unknown keys to some slot too.
         (edge.parent == parent && edge.key == key).then_some(edge)
     }
 

@@ -73,6 +73,7 @@ impl Variants {
             return None;
         }
         let variant = self.slots[slot];
+        // Without the first test, the number 0 would match an empty slot.
         if context != 0 && variant.context == context && variant.native == native {
             Some((slot, Verdict::from_bits(variant.verdict)))
         } else {

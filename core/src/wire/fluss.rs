@@ -100,6 +100,7 @@ fn code_and_text(message: &[u8], code_field: u64) -> Result<(Option<i32>, &[u8])
     while input.left() > 0 {
         let start = input.at;
         let tag = input.varint()?;
+        // Protocol Buffers keep the wire type in the low three bits of a tag.
         let (field, wire_type) = (tag >> 3, tag & 7);
         match wire_type {
             0 => {

@@ -21,6 +21,7 @@ fn value(text: &[u8], at: usize) -> Result<usize, Decoded<'_>> {
                     return Err(Decoded::Malformed(scan.at));
                 }
                 depth += 1;
+                // A stack with one bit for each level needs neither recursion nor allocation.
                 objects = objects << 1 | u128::from(open == b'{');
                 scan.at += 1;
                 scan.skip_whitespace();

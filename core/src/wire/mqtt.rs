@@ -48,6 +48,7 @@ fn read(bytes: &[u8], version: u8) -> Result<Decoded<'_>, Decoded<'_>> {
         return Err(Decoded::Malformed(0));
     }
     let size = input.varint()?;
+    // MQTT limits the remaining length to four bytes of seven bits.
     if input.at > 5 || size >= 1 << 28 {
         return Err(Decoded::Malformed(1));
     }
@@ -115,6 +116,7 @@ fn reason(kind: u8, body: &[u8], version: u8) -> Result<Option<Reason<'_>>, Deco
                 &[]
             };
             let codes = input.rest();
+            // Reason codes from 0x80 on are failures.
             let code = codes.iter().copied().find(|code| *code >= 0x80);
             Ok(code.map(|code| Reason {
                 code,
@@ -154,6 +156,7 @@ fn reason_string<'a>(input: &mut Bytes<'a>) -> Result<&'a [u8], Decoded<'a>> {
     let mut properties = Bytes::new(input.take(size)?);
     let mut message: &[u8] = &[];
     while properties.left() > 0 {
+        // A property has no length field, so its identifier must give its type.
         let size = match properties.u8()? {
             0x01 | 0x17 | 0x19 | 0x24 | 0x25 | 0x28..=0x2a => 1,
             0x13 | 0x21..=0x23 => 2,

@@ -91,6 +91,7 @@ impl RawJournal<'_> {
             for word in &mut event.args[1..] {
                 for _ in 0..size_of::<u32>() {
                     let byte = text.get(at).filter(|_| at < len).unwrap_or(&padding);
+                    // Four rotations leave the bytes in little-endian order.
                     *word = (*word & !0xff | u32::from(*byte)).rotate_right(u8::BITS);
                     at += 1;
                 }

@@ -33,6 +33,8 @@ impl RawJournal<'_> {
     fn is_needed(&self, date: &Slot) -> bool {
         let (mut is_newest, mut neighbors) = (true, [(u32::MAX, false); 2]);
         for other in self.slots.iter().chain([&self.header.outbox]) {
+            // The ordinal stays in the high bits, so the difference has the right sign after it
+            // wraps around.
             let order = |slot: &Slot| slot.get(META) >> ORDER_SHIFT << ORDER_SHIFT;
             let distance = order(other).wrapping_sub(order(date)) as i32;
             if other.is_free() || distance == 0 {

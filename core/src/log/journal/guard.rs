@@ -47,6 +47,7 @@ impl ReadGuard<'_> {
         self.0[READING].set(0);
         let (limits, faults) = self.state();
         let cell = (reading ^ TAG) as usize;
+        // The idle value, 0, decodes to a cell far outside any store.
         if cell < 2 * bank_cells {
             // One interruption can be a coincidence.
             if reading == self.0[SUSPECT].get() {

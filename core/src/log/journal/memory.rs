@@ -16,6 +16,7 @@ pub(in crate::log) const FORMAT: u8 = 1;
 pub(in crate::log) const MAGIC: [u32; 2] =
     [0x6e72_7200 | FORMAT as u32, 0x9a4c_3100 | FORMAT as u32];
 
+/// A prime near 2^32 divided by the golden ratio, which spreads nearby addresses over all bits.
 const MULTIPLIER: u32 = 0x9e37_79b1;
 
 /// The fields of a slot's `meta` word: the level, then the types of the arguments, then the
@@ -98,6 +99,8 @@ impl Counter {
     pub(super) fn get_inline(&self) -> u32 {
         let [a, b, c] = &self.0;
         let a = a.get();
+        // If the first two differ, one of them is corrupt or an update has just begun. Either way,
+        // the third is intact.
         if a == b.get() { a } else { c.get() }
     }
 
@@ -375,6 +378,8 @@ pub(super) fn copy(to: &[Word], from: &[Word]) {
 /// Converts a native code to a slot's key, or a key back to the native code.
 #[inline(always)]
 pub(super) fn key_of(place: u32, native: u32, site: u32) -> u32 {
+    // The search for a repeated event compares only this word. XOR is its own inverse, so the
+    // native code needs no word of its own.
     native ^ place.wrapping_add(site).wrapping_mul(MULTIPLIER)
 }
 
