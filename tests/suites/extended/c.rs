@@ -285,10 +285,15 @@ fn defined_symbols(flag: &str, file: &Path) -> BTreeSet<String> {
         .collect()
 }
 
+/// Returns the symbols of the shared library.
+pub(crate) fn exported_functions() -> BTreeSet<String> {
+    defined_symbols("-D", &library().join("libderrno.so"))
+}
+
 /// A trailing underscore marks a name as private, but whatever a program links to is part of the ABI.
 #[test]
 fn the_library_exports_no_private_symbol() {
-    let mut symbols = defined_symbols("-D", &library().join("libderrno.so"));
+    let mut symbols = exported_functions();
     symbols.retain(|name| name.ends_with('_'));
     assert_eq!(symbols, BTreeSet::new());
 }

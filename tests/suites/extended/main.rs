@@ -1,6 +1,7 @@
 //! The tests that `make test` adds: they cover the shipped library (called from C and C++), the
 //! Python package and one board.
 
+mod abi;
 mod board;
 mod c;
 mod cpp;

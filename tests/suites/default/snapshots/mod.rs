@@ -1,6 +1,5 @@
 //! Checks the stability guarantees against tests/data/snapshots. `cargo xtask generate` records the
 //! changes that are permitted.
 
-mod abi;
 mod codes;
 mod numbers;

@@ -1,0 +1,323 @@
+//! Compares the C ABI with tests/data/snapshots/abi.txt. The ABI consists of the exported functions,
+//! and of the structs and constants that they take or return. The error codes are in codes.txt.
+//!
+//! Clang reads the headers, and a C program prints the layouts and values for x86-64. Additions are
+//! recorded with `DERRNO_GENERATE=write`; any other change is rejected unless `DERRNO_ABI_VERSION`
+//! in ffi/src/names.rs increases.
+
+use std::process::Command;
+
+use derrno_tests::block::write_mode;
+use derrno_tests::c::{compile, write};
+use derrno_tests::workspace::{read, root, scratch, stdout};
+use serde_json::Value;
+
+const FILE: &str = "tests/data/snapshots/abi.txt";
+
+/// The structs that may grow, because every function that takes one also takes its size.
+const EXTENSIBLE: [&str; 2] = ["derrno_decoded", "derrno_row"];
+
+/// The macros whose values cross the boundary to the library, by the word after `DERRNO_`.
+const SHARED_MACROS: &str = "KIND ADVICE EFFECT SEVERITY ORIGIN LOST DOUBT UNLISTED FACT OP DOMAIN \
+                             ROW DECODED POLL RETRY JOURNAL";
+
+fn children<'a>(node: &'a Value, kind: &'a str) -> impl Iterator<Item = &'a Value> {
+    let all = node["inner"].as_array().into_iter().flatten();
+    all.filter(move |child| child["kind"] == kind)
+}
+
+fn name_of(node: &Value) -> &str {
+    node["name"].as_str().unwrap_or_default()
+}
+
+fn type_of(node: &Value) -> String {
+    let spelling = node["type"]["qualType"].as_str().expect("it has a type");
+    spelling.replace("_Bool", "bool") // depends on the version of Clang
+}
+
+/// Returns the C statements that print the layout of a struct.
+fn layout(record: &Value) -> String {
+    let name = name_of(record);
+    let rule = if EXTENSIBLE.contains(&name) {
+        "grows"
+    } else {
+        "fixed"
+    };
+    let mut code = format!(
+        "printf(\"struct {name} {rule} size %zu align %zu\\n\",
+                sizeof(struct {name}), _Alignof(struct {name}));\n"
+    );
+    for field in children(record, "FieldDecl") {
+        let (kind, field) = (type_of(field), name_of(field));
+        code += &format!(
+            "printf(\"field {name} at %zu size %zu: {kind} {field}\\n\",
+                    offsetof(struct {name}, {field}), sizeof(((struct {name} *)0)->{field}));\n"
+        );
+    }
+    code
+}
+
+/// Returns the expression to pin for a line of `clang -dM`, if the library depends on that macro.
+fn shared_macro(line: &str) -> Option<String> {
+    let (name, value) = line.strip_prefix("#define ")?.split_once(' ')?;
+    let group = name.strip_prefix("DERRNO_")?.split('_').next()?;
+    let is_shared = SHARED_MACROS.split(' ').any(|word| word == group)
+        || name.contains("_PART_")
+        || name == "DERRNO_HTTP_STATUS_OFFSET";
+    if value.starts_with("DERRNO_CONTEXT_(") {
+        return Some(format!("{name}.number"));
+    }
+    (is_shared && !value.is_empty()).then(|| name.replace("(slots)", "(16)"))
+}
+
+fn snapshot_lines() -> Vec<String> {
+    let out = scratch("abi");
+    let systems = derrno_codes::codegen::c::systems(derrno_codes::definitions());
+    let headers = systems.into_iter().chain(["log", "retry_state"]);
+    let includes = String::from_iter(headers.map(|name| format!("#include <derrno/{name}.h>\n")));
+    write(&out, &[("all.h", &includes)]);
+    let clang = |flags: &[&str]| {
+        let mut clang = Command::new("clang");
+        stdout(
+            clang
+                .args(flags)
+                .arg("-I")
+                .arg(root("include"))
+                .arg(out.join("all.h")),
+        )
+    };
+    let tree = clang(&["-fsyntax-only", "-Xclang", "-ast-dump=json"]);
+    let tree: Value = serde_json::from_str(&tree).expect("Clang prints JSON");
+    let own = |kind| children(&tree, kind).filter(|node| name_of(node).starts_with("derrno_"));
+
+    let exported = crate::c::exported_functions();
+    let functions = own("FunctionDecl").filter(|node| exported.contains(name_of(node)));
+    let describe = |node| format!("function {}: {}", name_of(node), type_of(node));
+    let mut functions = Vec::from_iter(functions.map(describe));
+    functions.sort();
+    functions.dedup();
+    assert_eq!(functions.len(), exported.len());
+
+    let prototypes = functions.concat();
+    let structs = own("RecordDecl")
+        .filter(|node| node["completeDefinition"] == true)
+        .filter(|node| prototypes.contains(&format!("struct {}", name_of(node))));
+    let mut code = String::from_iter(structs.map(layout));
+    let variants = own("EnumDecl").flat_map(|node| children(node, "EnumConstantDecl"));
+    let mut constants = Vec::from_iter(variants.map(|node| name_of(node).to_owned()));
+    constants.extend(clang(&["-dM", "-E"]).lines().filter_map(shared_macro));
+    constants.sort();
+    for name in constants {
+        code += &format!("printf(\"constant {name} %lld\\n\", (long long){name});\n");
+    }
+    let program = format!(
+        "{includes}#include <stdio.h>
+        int main(void) {{ printf(\"abi %d\\n\", DERRNO_ABI_VERSION);\n{code}}}\n"
+    );
+    write(&out, &[("abi.c", &program)]);
+    let program = compile(&out, &out.join("abi.c"), "c11", "clang", &["-std=c11"], &[]);
+    let printed = stdout(&mut Command::new(program));
+    printed.lines().map(String::from).chain(functions).collect()
+}
+
+/// Returns the struct's name if the line describes a struct that may grow.
+fn growing(line: &str) -> Option<&str> {
+    let (name, rest) = line.strip_prefix("struct ")?.split_once(' ')?;
+    rest.starts_with("grows ").then_some(name)
+}
+
+/// Returns whether the line describes an array of reserved bytes.
+fn is_reserved(line: &str) -> bool {
+    line.starts_with("field ") && line.ends_with("] reserved")
+}
+
+/// Returns the number after `word`, as in `size 8` or `at 16`.
+fn number(line: &str, word: &str) -> usize {
+    let number = line
+        .split(&format!(" {word} "))
+        .nth(1)
+        .and_then(|rest| rest.split([' ', ':']).next());
+    number.and_then(|number| number.parse().ok()).unwrap_or(0)
+}
+
+/// Returns the changes that would break an existing binary, unless the ABI version has increased.
+///
+/// An extensible struct may get larger and may gain fields after its previous end, or in place of
+/// its final `reserved` bytes.
+fn breaking_changes(snapshot: &[&str], current: &[String]) -> Vec<String> {
+    let current: Vec<&str> = current.iter().map(String::as_str).collect();
+    let known = |lines: &[&str], line: &str| lines.contains(&line);
+    let version = |lines: &[&str]| {
+        lines
+            .iter()
+            .find_map(|line| line.strip_prefix("abi ")?.parse::<u32>().ok())
+            .unwrap_or(0)
+    };
+    if version(&current) > version(snapshot) {
+        return Vec::new();
+    }
+    let grown = |line: &str| {
+        let same = |other: &&str| {
+            growing(other) == growing(line) && number(other, "size") >= number(line, "size")
+        };
+        growing(line).is_some() && current.iter().any(same)
+    };
+    let gone = snapshot
+        .iter()
+        .filter(|line| !known(&current, line) && !grown(line) && !is_reserved(line));
+    let gone = gone.map(|line| format!("no longer true: {line}"));
+    let inside = |line: &str| {
+        let name = line
+            .strip_prefix("field ")
+            .and_then(|rest| rest.split(' ').next());
+        let before = snapshot.iter().find(|line| {
+            name.is_some()
+                && line
+                    .strip_prefix("struct ")
+                    .and_then(|rest| rest.split(' ').next())
+                    == name
+        });
+        let reserved = snapshot
+            .iter()
+            .find(|line| is_reserved(line) && line.split(' ').nth(1) == name);
+        before.is_some_and(|before| {
+            let free = reserved.map_or(number(before, "size"), |line| number(line, "at"));
+            growing(before).is_none() || number(line, "at") < free
+        })
+    };
+    let new = current
+        .iter()
+        .filter(|line| !known(snapshot, line) && inside(line));
+    gone.chain(new.map(|line| format!("not at the end: {line}")))
+        .collect()
+}
+
+#[test]
+fn the_abi_only_grows() {
+    let (snapshot, current) = (read(FILE), snapshot_lines());
+    let snapshot: Vec<&str> = snapshot.lines().collect();
+    let breaking_changes = breaking_changes(&snapshot, &current);
+    assert!(
+        breaking_changes.is_empty(),
+        "existing binaries would break; revert the change, or increase DERRNO_ABI_VERSION in \
+         ffi/src/names.rs:\n{}",
+        breaking_changes.join("\n")
+    );
+    if write_mode() {
+        let text = current.join("\n") + "\n";
+        return std::fs::write(root(FILE), text).expect("the snapshot can be written");
+    }
+    let new = Vec::from_iter(
+        current
+            .iter()
+            .filter(|line| !snapshot.contains(&line.as_str())),
+    );
+    assert!(
+        new.is_empty(),
+        "record these with DERRNO_GENERATE=write: {new:#?}"
+    );
+}
+
+/// The library copies such a struct as bytes, so a field that later took the place of padding would
+/// receive uninitialized memory from an older library.
+#[test]
+fn a_struct_that_may_grow_has_no_padding() {
+    let snapshot = read(FILE);
+    let structs: Vec<_> = snapshot
+        .lines()
+        .filter_map(|line| Some((growing(line)?, line)))
+        .collect();
+    assert!(structs.len() >= 2, "{structs:?}");
+    for (name, line) in structs {
+        let fields = snapshot
+            .lines()
+            .filter(|line| line.starts_with(&format!("field {name} ")));
+        let bytes: usize = fields.map(|line| number(line, "size")).sum();
+        assert_eq!(bytes, number(line, "size"), "{name}");
+    }
+}
+
+#[test]
+fn a_new_field_may_take_the_place_of_reserved_bytes() {
+    let start = ["abi 1", "struct derrno_row grows size 8 align 4"];
+    let old = [
+        start[0],
+        start[1],
+        "field derrno_row at 4 size 4: uint8_t[4] reserved",
+    ];
+    for (at, changes) in [(4, 0), (0, 1)] {
+        let added = format!("field derrno_row at {at} size 4: int32_t added");
+        let new = [start[0].to_owned(), start[1].to_owned(), added];
+        assert_eq!(breaking_changes(&old, &new).len(), changes);
+    }
+}
+
+#[test]
+fn breaking_change_is_rejected_unless_the_abi_version_increases() {
+    let old = [
+        "abi 1",
+        "struct derrno_row grows size 8 align 4",
+        "field derrno_row at 0 size 4: int32_t native",
+        "struct derrno_state fixed size 16 align 4",
+        "function int f(int a)",
+        "constant DERRNO_A 1",
+    ];
+    let with = |line: usize, text: &str| {
+        let mut lines = old.map(str::to_owned).to_vec();
+        lines[line] = text.to_owned();
+        lines
+    };
+    assert_eq!(breaking_changes(&old, &old.map(str::to_owned)), [""; 0]);
+    assert_eq!(
+        breaking_changes(
+            &old,
+            &[
+                &old.map(str::to_owned)[..],
+                &["function int g(void)".to_owned()]
+            ]
+            .concat()
+        ),
+        [""; 0]
+    );
+    assert_eq!(
+        breaking_changes(&old, &with(1, "struct derrno_row grows size 12 align 4")),
+        [""; 0],
+        "a field at the end"
+    );
+    let and = |new: &str| [&old.map(str::to_owned)[..], &[new.to_owned()]].concat();
+    assert_eq!(
+        breaking_changes(&old, &and("function int g(void)")),
+        [""; 0]
+    );
+    assert_eq!(
+        breaking_changes(&old, &and("field derrno_row at 8 size 4: int32_t b")),
+        [""; 0]
+    );
+    for inside in [
+        "field derrno_row at 4 size 4: int32_t b",
+        "field derrno_state at 16 size 4: int32_t b",
+    ] {
+        assert_eq!(
+            breaking_changes(&old, &and(inside)),
+            [format!("not at the end: {inside}")]
+        );
+    }
+    for (line, text) in [
+        (1, "struct derrno_row grows size 4 align 4"),
+        (1, "struct derrno_row fixed size 12 align 4"),
+        (2, "field derrno_row at 4 size 4: int32_t native"),
+        (2, "field derrno_row at 0 size 4: uint32_t native"),
+        (3, "struct derrno_state fixed size 20 align 4"),
+        (4, "function int f(int a, int b)"),
+        (5, "constant DERRNO_A 2"),
+    ] {
+        assert!(
+            breaking_changes(&old, &with(line, text))
+                .contains(&format!("no longer true: {}", old[line])),
+            "{text}"
+        );
+        let mut raised = with(line, text);
+        raised[0] = "abi 2".to_owned();
+        assert_eq!(breaking_changes(&old, &raised), [""; 0], "{text}");
+    }
+}
