@@ -1,7 +1,7 @@
 //! Compares the number, name, verdict and aliases of every code with
 //! tests/data/snapshots/codes.txt.
 //!
-//! A number is never renamed, and no alias or C constant is ever removed. A verdict may be
+//! A number is never removed or given to another code, which its name would reveal. A verdict may be
 //! corrected. Before the first release, `cargo xtask generate` records the change for review in the
 //! diff. After that, a changed verdict is rejected until CHANGELOG.md lists it, so that users can
 //! see how an upgrade affects their retry loops:
@@ -14,7 +14,7 @@
 //! - `zookeeper:-4 CONNECTIONLOSS`: advice reconnect -> backoff, lost link -> session. Seen on 3.9.5: ...
 //! ```
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use derrno::{Domain, Row};
 use derrno_tests::block::write_mode;
@@ -108,31 +108,21 @@ fn by_code(text: &str) -> HashMap<&str, Vec<&str>> {
         .collect()
 }
 
-/// Returns the codes and names that are in `old` but not in `new`.
-fn removed(old: &str, new: &str) -> Vec<String> {
-    let (old, new) = (by_code(old), by_code(new));
-    let names = |fields: &[&str]| {
-        let names = fields.get(FIELDS.len()).copied().unwrap_or_default();
-        names
-            .split(", ")
-            .map(str::to_owned)
-            .filter(|name| !name.is_empty())
-            .collect::<Vec<_>>()
-    };
-    let mut removed = Vec::new();
-    for (code, before) in old {
-        match new.get(code) {
-            None => removed.push(code.to_owned()),
-            Some(current) => {
-                let current = names(current);
-                let lost = names(&before)
-                    .into_iter()
-                    .filter(|name| !current.contains(name));
-                removed.extend(lost.map(|name| format!("{code}: {name}")));
-            }
-        }
+/// Returns the codes of `old` whose number is gone, or no longer has that name or alias. Variants,
+/// aliases and constants are not promised to be stable.
+fn removed<'a>(old: &'a str, new: &str) -> Vec<&'a str> {
+    let mut names = HashSet::new();
+    for (code, fields) in by_code(new) {
+        let (number, name) = code.split_once(' ').expect("a code has a name");
+        let aliases = fields.get(FIELDS.len()).copied().unwrap_or_default();
+        names.extend(aliases.split(", ").chain([name]).map(|name| (number, name)));
     }
-    removed.sort();
+    let mut removed = Vec::from_iter(by_code(old).into_keys());
+    removed.retain(|code| {
+        code.split_once(' ')
+            .is_some_and(|(number, name)| !number.contains('@') && !names.contains(&(number, name)))
+    });
+    removed.sort_unstable();
     removed
 }
 
@@ -229,7 +219,7 @@ fn generated_code_snapshot_loses_nothing_and_changed_verdicts_are_in_the_changel
     let removed = removed(&snapshot, &current);
     assert!(
         removed.is_empty(),
-        "numbers and names must never change or be removed. Restore these. Mark a code that upstream dropped as \
+        "numbers must never change or be removed. Restore these. Mark a code that upstream dropped as \
          retired, and assign a new number to a new code:\n{}",
         removed.join("\n")
     );
@@ -280,7 +270,7 @@ fn changed() -> String {
 }
 
 #[test]
-fn removed_number_or_name_is_detected() {
+fn removed_or_reused_number_is_detected() {
     let old = "zookeeper:-4 CONNECTIONLOSS | a | b | c | d | e | f | g | - | DERRNO_LOSS, ZLOSS\n";
     let with = |from: &str, to: &str| removed(old, &old.replace(from, to));
     assert_eq!(with("-4", "-5"), ["zookeeper:-4 CONNECTIONLOSS"]);
@@ -288,12 +278,11 @@ fn removed_number_or_name_is_detected() {
         with(" CONNECTIONLOSS", " LOSS"),
         ["zookeeper:-4 CONNECTIONLOSS"]
     );
-    assert_eq!(with(", ZLOSS", ""), ["zookeeper:-4 CONNECTIONLOSS: ZLOSS"]);
-    assert_eq!(
-        with("DERRNO_LOSS", "NEW, DERRNO_GONE"),
-        ["zookeeper:-4 CONNECTIONLOSS: DERRNO_LOSS"]
-    );
-    assert_eq!(with("ZLOSS", "ZLOSS, MORE"), [""; 0]);
+    assert_eq!(with("DERRNO_LOSS, ZLOSS", "OTHER"), [""; 0]);
+    let renamed = old
+        .replace("CONNECTIONLOSS", "LOSS")
+        .replace("ZLOSS", "CONNECTIONLOSS");
+    assert_eq!(removed(old, &renamed), [""; 0]);
 }
 
 #[test]
