@@ -19,9 +19,23 @@ pub(super) fn builtin_verdict(status: Status) -> Verdict {
     #[cfg(target_pointer_width = "64")]
     return in_any_domain(status);
     #[cfg(not(target_pointer_width = "64"))]
-    function_for(status.table_domain())(status)
+    in_two_steps(status)
 }
 
+/// Looks up the number and then the context. If the compiler can see that a status has no context,
+/// it drops the second step, and the program links no variants.
+#[cfg(any(test, not(target_pointer_width = "64")))]
+#[inline(always)]
+fn in_two_steps(status: Status) -> Verdict {
+    let (by_number, by_context) = functions_for(status.table_domain());
+    let base = by_number(status.native());
+    match status.details() as u8 {
+        0 => base,
+        _ => by_context(status, base),
+    }
+}
+
+#[cfg(any(test, target_pointer_width = "64"))]
 #[inline(always)]
 fn in_any_domain(status: Status) -> Verdict {
     let (domain, native) = (status.table_domain(), status.native());
@@ -68,19 +82,19 @@ macro_rules! contexts {
             }
         }
 
-        /// Returns [`in_any_domain`] specialized for one domain.
+        /// Returns the two steps of a lookup, specialized for one domain.
         ///
         /// The `match` comes before any other branch, so the compiler can remove the arms that an
         /// adapter rules out. If the domain is unknown, it becomes a table and adds little code.
         #[cfg(any(test, not(target_pointer_width = "64")))]
         #[inline(always)]
-        fn function_for(domain: Domain) -> fn(Status) -> Verdict {
+        fn functions_for(domain: Domain) -> (fn(i32) -> Verdict, fn(Status, Verdict) -> Verdict) {
             match domain.number() {
-                $(#[cfg(feature = $feature)] $number => in_domain::<$number>,)*
+                $(#[cfg(feature = $feature)] $number => (by_number::<$number>, by_context::<$number>),)*
                 // `Status::OK` and `no_response()` have verdicts even without that table.
                 #[cfg(not(feature = "errno"))]
-                ERRNO => in_domain::<ERRNO>,
-                _ => |_| crate::table::UNKNOWN,
+                ERRNO => (by_number::<ERRNO>, by_context::<ERRNO>),
+                _ => (|_| crate::table::UNKNOWN, |_, base| base),
             }
         }
     };
@@ -93,12 +107,23 @@ const ERRNO: u8 = Domain::ERRNO.number();
 
 #[cfg(any(test, not(target_pointer_width = "64")))]
 #[inline]
-fn in_domain<const NUMBER: u8>(status: Status) -> Verdict {
-    in_any_domain(Status::from_parts(
-        Domain::new(NUMBER),
-        status.details(),
-        status.native(),
-    ))
+fn by_number<const DOMAIN: u8>(native: i32) -> Verdict {
+    classify(Domain::new(DOMAIN), native)
+}
+
+#[cfg(any(test, not(target_pointer_width = "64")))]
+#[inline]
+fn by_context<const DOMAIN: u8>(status: Status, base: Verdict) -> Verdict {
+    let domain = Domain::new(DOMAIN);
+    let variant = match last_context(domain) {
+        0 => None,
+        _ => variants(domain).verdict(status),
+    };
+    match variant {
+        Some(verdict) => verdict,
+        None if base.is_unlisted() => unlisted_in(domain, status.context_number()).unwrap_or(base),
+        None => base,
+    }
 }
 
 #[cfg(test)]
@@ -113,7 +138,7 @@ mod tests {
                 for byte in 0..=u8::MAX {
                     let status = Status::from_parts(table.domain(), byte.into(), native);
                     let verdict = in_any_domain(status);
-                    assert_eq!(function_for(table.domain())(status), verdict, "{status}");
+                    assert_eq!(in_two_steps(status), verdict, "{status}");
                     assert_eq!(
                         table.verdict_in(native, status.context_number()),
                         verdict,
