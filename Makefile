@@ -16,7 +16,7 @@ build_std = $$($(CROSS_CARGO) --has $(1) || echo build-std)
 # The setup steps must run in order, and cargo already parallelizes its builds.
 .NOTPARALLEL:
 .DELETE_ON_ERROR:
-.PHONY: help demo tour lib bench-c bench-scan
+.PHONY: help demo tour lib bench bench-c bench-retry bench-scan
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -44,6 +44,15 @@ lib: ## build the C library, target/clib/libderrno.a and .so; SYSTEMS="dqlite er
 	ffi/pkg/list-headers $(SYSTEMS) > $(CLIB)/headers
 
 include tests/tests.mk tests/setup/servers.mk ffi/pkg/install.mk ffi/pkg/release.mk examples/firmware.mk tools/site/site.mk
+
+BENCH = $(abspath $(BUILD))/bench
+bench: lib ## run `cargo bench -- OPTIONS`, and also time the retry decision from C and Go
+	$(VENDOR) dqlite nats zookeeper fluss fauna --split --out $(BENCH)/vendored
+	$(CC) $(CFLAGS) -Iinclude benches/decision.c $(CLIB)/libderrno.a -o $(BENCH)/c-library
+	$(CC) $(CFLAGS) -I$(BENCH)/vendored benches/decision.c $(BENCH)/vendored/derrno.c -o $(BENCH)/c-vendored
+	go build -C benches/go -buildvcs=false -o $(BENCH)/go
+	$(CARGO) bench -q -- --program 'C library=$(BENCH)/c-library' --program 'C vendored=$(BENCH)/c-vendored' \
+		--program 'Go=$(BENCH)/go' $(OPTIONS)
 
 bench-c: ## time lookups from C (`cargo bench` covers Rust)
 	@$(SETUP) bench

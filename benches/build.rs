@@ -1,11 +1,13 @@
-//! Generates two of the alternatives that derrno is compared with: a `match` and a phf map. Each
-//! has the same rows as derrno's tables.
+//! Generates the data of the alternatives that derrno is compared with: `match` arms and phf maps.
+//! Each has the same rows as derrno's tables.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::hash::Hash;
 
 use derrno::{Domain, Row, Status};
+use derrno_codes::codegen::tables::rules::parts;
 
 fn main() {
     let mut code = String::new();
@@ -17,18 +19,26 @@ fn main() {
         Domain::SQLITE,
         Domain::JETSTREAM,
         Domain::SQLSTATE,
+        Domain::RAFT,
+        Domain::ERRNO,
+        Domain::FAUNA,
     ] {
         let verdicts = rows(domain).map(|row| (row.native(), row.verdict().bits()));
         let unlisted = Status::new(domain, i32::MAX).verdict().bits();
-        code += &module(domain.name(), "i32", &verdicts.collect(), unlisted);
+        let (maps, variants) = (maps("i32", &verdicts.collect(), unlisted), variants(domain));
+        code += &format!("pub(crate) mod {domain} {{ {maps} {variants} }}\n");
     }
+    let all = Domain::ALL.iter().copied().flat_map(rows);
+    let all = all.map(|row| (pack(row.status()), row.verdict().bits()));
+    let all = maps("u64", &all.collect(), 0);
+    code += &format!("pub(crate) mod any_domain {{ {all} }}\n");
     for domain in [Domain::ZOOKEEPER, Domain::FAUNA, Domain::JETSTREAM] {
         let numbers = rows(domain).flat_map(|row| {
             let names = row.aliases().chain([row.name()]);
             Vec::from_iter(names.map(|name| (name, row.native() as u32)))
         });
-        let name = format!("{domain}_names");
-        code += &module(&name, "&str", &numbers.collect(), i32::MAX as u32);
+        let maps = maps("&str", &numbers.collect(), i32::MAX as u32);
+        code += &format!("pub(crate) mod {domain}_names {{ {maps} }}\n");
     }
     let out = std::env::var("OUT_DIR").expect("cargo sets OUT_DIR");
     std::fs::write(format!("{out}/generated.rs"), code).expect("OUT_DIR is writable");
@@ -51,7 +61,62 @@ fn rows(domain: Domain) -> impl Iterator<Item = Row> {
         .filter(|row| row.context_number() == 0)
 }
 
-fn module<K>(name: &str, key_type: &str, entries: &BTreeMap<K, u32>, missing: u32) -> String
+/// Returns the key that `tables::any_domain` uses.
+fn pack(status: Status) -> u64 {
+    (status.native() as u64) << 32 | u64::from(status.place())
+}
+
+/// Returns the functions that select a row by its message or its context.
+fn variants(domain: Domain) -> String {
+    let mut all = derrno_codes::definitions().iter();
+    let domain = all.find(|one| one.name == domain.name());
+    let domain = domain.expect("the domain is built in");
+    let mut by_number = BTreeMap::<_, Vec<_>>::new();
+    for (wording, row) in domain.wordings() {
+        let number = match domain.text_identifies_code {
+            true => "_".to_owned(),
+            false => row.native.to_string(),
+        };
+        let wordings = by_number.entry(number).or_default();
+        wordings.push((parts(wording), row.verdict.bits()));
+    }
+    let (mut messages, mut numbers, mut contexts) = (String::new(), String::new(), String::new());
+    for (number, mut wordings) in by_number {
+        // The compiler selects among exact texts by their length, so they come first. Of the
+        // others, the most specific one must win.
+        wordings.sort_by_key(|(parts, _)| {
+            Reverse((parts.len() == 1, parts[0].len(), parts.concat().len()))
+        });
+        let arms = wordings.iter().map(|(parts, verdict)| match &parts[..] {
+            [first, middle @ .., last] => format!(
+                "_ if has_parts(text, {first:?}, &{middle:?}, {last:?}) => Some({verdict}),\n"
+            ),
+            _ => format!("{:?} => Some({verdict}),\n", parts[0]),
+        });
+        let arms = String::from_iter(arms);
+        messages += &format!("{number} => match text {{ {arms} _ => None }},\n");
+        numbers += &format!("{number} => true,");
+    }
+    for row in domain.rows.iter().filter(|row| row.context != 0) {
+        let (key, verdict) = ((row.native, row.context), row.verdict.bits());
+        contexts += &format!("{key:?} => Some({verdict}),\n");
+    }
+    format!(
+        "use crate::full_verdict::has_parts;
+        #[inline(always)]
+        pub(crate) fn has_messages(number: i32) -> bool {{ match number {{ {numbers} _ => false }} }}
+        #[inline(always)]
+        pub(crate) fn by_message(number: i32, text: &str) -> Option<u32> {{
+            match number {{ {messages} _ => None }}
+        }}
+        #[inline(always)]
+        pub(crate) fn by_context(number: i32, context: u16) -> Option<u32> {{
+            match (number, context) {{ {contexts} _ => None }}
+        }}"
+    )
+}
+
+fn maps<K>(key_type: &str, entries: &BTreeMap<K, u32>, missing: u32) -> String
 where
     K: Copy + Debug + Eq + Hash + phf_shared::PhfHash + phf_shared::FmtConst,
 {
@@ -61,12 +126,10 @@ where
         arms += &format!("{key:?} => {value},\n");
     }
     format!(
-        "pub(crate) mod {name} {{
-            pub(crate) const MISSING: u32 = {missing};
-            pub(crate) static PHF: phf::Map<{key_type}, u32> = {};
-            #[inline(always)]
-            pub(crate) fn by_match(key: {key_type}) -> u32 {{ match key {{ {arms} _ => MISSING }} }}
-        }}\n",
+        "pub(crate) const MISSING: u32 = {missing};
+        pub(crate) static PHF: phf::Map<{key_type}, u32> = {};
+        #[inline(always)]
+        pub(crate) fn by_match(key: {key_type}) -> u32 {{ match key {{ {arms} _ => MISSING }} }}",
         phf.build()
     )
 }

@@ -1,7 +1,6 @@
 //! Draws the time per lookup against the size of the table, as SVG. Lengths are in pixels.
 
 use crate::measure::{FLOOR, Group, MODES, Measurement, Mode};
-use crate::tables::ANY_DOMAIN;
 
 const WIDTH: f64 = 900.0;
 const HEIGHT: f64 = 420.0;
@@ -32,7 +31,6 @@ const SUBTITLE: &str = "Nanoseconds per lookup, by the number of codes in the ta
 pub(crate) fn svg(results: &[Measurement]) -> String {
     let tables: Vec<_> = (results.iter())
         .filter(|result| result.case.group == Group::Number && result.mix == "uniform")
-        .filter(|result| result.case.table != ANY_DOMAIN)
         .collect();
     // An image cannot see the theme of the page that shows it, so it has its own background.
     let mut svg = format!(
@@ -106,7 +104,7 @@ impl<'a> Panel<'a> {
         for (i, table) in self.tables.iter().enumerate() {
             let (x, y) = (self.x(i), BOTTOM + MARGIN);
             svg += &text(x, y, "text-anchor='middle'", &table.case.size.to_string());
-            let small = "text-anchor='middle' font-size='11'";
+            let small = "text-anchor='middle' font-size='9.5'";
             svg += &text(x, y + LINE_HEIGHT, small, table.case.table);
         }
         svg

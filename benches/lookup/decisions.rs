@@ -1,21 +1,53 @@
 //! Measures the whole path from a client's error to the retry decision.
 
 use std::collections::BTreeSet;
+use std::hint::black_box;
 
 use derrno::codes::{dqlite, fauna, fluss, jetstream, sqlite, zookeeper};
-use derrno::{Code, Domain, Operation, Row, Status};
+use derrno::{Code, Domain, Operation, Row, Verdict};
 
-use crate::by_hand;
-use crate::measure::{Bench, Case, Group, Lookup, lookup};
+use crate::measure::{Bench, CALLS, Case, Group, Implementation, Lookup, Mode, lookup};
 use crate::mix::Mix;
 use crate::tables::rows;
+use crate::{full_verdict, one_question};
 
-/// The request for which the functions in [`by_hand`] are written.
+pub(crate) const FULL_VERDICT: &str = "full verdict";
+pub(crate) const ONE_QUESTION: &str = "one question";
+
+/// The request for which the functions in [`one_question`] are written.
 const OPERATION: Operation = Operation::IDEMPOTENT.new_session();
 
 #[inline(always)]
-fn decide(status: Status) -> u32 {
-    status.verdict().may_retry(OPERATION).into()
+fn decide(verdict: Verdict) -> u32 {
+    // A caller has other uses for the verdict, so the compiler must not reduce it to one bit.
+    black_box(verdict);
+    branch(verdict.may_retry(OPERATION))
+}
+
+/// Branches on a decision, as a caller does. Only one arm has a side effect, so the compiler cannot
+/// use a conditional move.
+#[inline(always)]
+fn branch(may_retry: bool) -> u32 {
+    if may_retry { black_box(1) } else { 0 }
+}
+
+/// The implementations for one system: derrno's, and those of its two rivals.
+struct Contest<'a> {
+    verdicts: fn(&Error) -> [Verdict; 2],
+    decisions: [&'a dyn for<'e> Lookup<&'e Error>; 3],
+}
+
+macro_rules! contest {
+    (|$e:ident| $status:expr, $full_verdict:expr, $one_question:expr) => {
+        &Contest {
+            verdicts: |$e| [$status.verdict(), $full_verdict],
+            decisions: [
+                lookup!(|$e: &Error| decide($status.verdict())),
+                lookup!(|$e: &Error| decide($full_verdict)),
+                lookup!(|$e: &Error| branch($one_question)),
+            ],
+        }
+    };
 }
 
 /// What a client reports. Each system uses only some of the fields.
@@ -67,8 +99,11 @@ fn dqlite(bench: &mut Bench) {
                 "UNIQUE constraint failed: t.id",
             ),
         ],
-        lookup!(|e: &Error| decide(dqlite::from_failure(e.number, &e.text))),
-        lookup!(|e: &Error| by_hand::dqlite(e.number, &e.text).into()),
+        contest!(
+            |e| dqlite::from_failure(e.number, &e.text),
+            full_verdict::dqlite(e.number, &e.text),
+            one_question::dqlite(e.number, &e.text)
+        ),
     );
 }
 
@@ -90,8 +125,11 @@ fn jetstream(bench: &mut Bench) {
                 "maximum messages exceeded",
             ),
         ],
-        lookup!(|e: &Error| decide(jetstream::from_error(e.number, e.detail as u16, &e.text))),
-        lookup!(|e: &Error| by_hand::jetstream(e.number, &e.text).into()),
+        contest!(
+            |e| jetstream::from_error(e.number, e.detail as u16, &e.text),
+            full_verdict::jetstream(e.number, e.detail as u16, &e.text),
+            one_question::jetstream(e.number, &e.text)
+        ),
     );
 }
 
@@ -110,8 +148,11 @@ fn zookeeper(bench: &mut Bench) {
             zookeeper::CONNECTIONLOSS,
         ]
         .map(alive),
-        lookup!(|e: &Error| decide(zookeeper::from_client(e.number, e.detail))),
-        lookup!(|e: &Error| by_hand::zookeeper(e.number, e.detail).into()),
+        contest!(
+            |e| zookeeper::from_client(e.number, e.detail),
+            full_verdict::zookeeper(e.number, e.detail),
+            one_question::zookeeper(e.number, e.detail)
+        ),
     );
 }
 
@@ -125,8 +166,11 @@ fn fluss(bench: &mut Bench) {
             error(fluss::TABLE_NOT_EXIST, 0, ""),
             error(fluss::CLIENT_ERROR, 0, "Fluss buffer exhausted: no memory."),
         ],
-        lookup!(|e: &Error| decide(fluss::from_client(e.number, &e.text))),
-        lookup!(|e: &Error| by_hand::fluss(e.number, &e.text).into()),
+        contest!(
+            |e| fluss::from_client(e.number, &e.text),
+            full_verdict::fluss(e.number, &e.text),
+            one_question::fluss(e.number, &e.text)
+        ),
     );
 }
 
@@ -145,8 +189,11 @@ fn fauna(bench: &mut Bench) {
             named("limit_exceeded", 429),
             named("document_not_found", 400),
         ],
-        lookup!(|e: &Error| decide(fauna::from_error(&e.text, e.detail as u16))),
-        lookup!(|e: &Error| by_hand::fauna(&e.text, e.detail as u16).into()),
+        contest!(
+            |e| fauna::from_error(&e.text, e.detail as u16),
+            full_verdict::fauna(&e.text, e.detail as u16),
+            one_question::fauna(&e.text, e.detail as u16)
+        ),
     );
 }
 
@@ -156,13 +203,24 @@ fn compare(
     domain: Domain,
     errors: BTreeSet<Error>,
     common: [Error; 3],
-    derrno: &impl for<'a> Lookup<&'a Error>,
-    by_hand: &impl for<'a> Lookup<&'a Error>,
+    contest: &Contest<'_>,
 ) {
+    let [derrno, full_verdict, one_question] = contest.decisions;
+    let same_verdict = |error: &Error| {
+        let [expected, actual] = (contest.verdicts)(error);
+        assert_eq!(expected, actual, "full_verdict::{domain}: {error:?}");
+    };
     for_each_combination(&errors, &|error| {
-        let agree = derrno.answer(error) == by_hand.answer(error);
-        assert!(agree, "by_hand::{domain} and derrno differ for {error:?}");
+        same_verdict(error);
+        let agree = derrno.answer(error) == one_question.answer(error);
+        assert!(
+            agree,
+            "one_question::{domain} and derrno differ for {error:?}"
+        );
     });
+    for error in &errors {
+        mutations(&error.text).for_each(|text| same_verdict(&Error { text, ..*error }));
+    }
     let errors: Vec<_> = errors.iter().collect();
     let case = Case {
         group: Group::Decision,
@@ -173,8 +231,56 @@ fn compare(
         Mix::uniform(&errors),
         Mix::skewed(&errors, common.each_ref()),
     ] {
-        bench.compare(case, &mix, &[("derrno", derrno), ("by hand", by_hand)]);
+        let all: [Implementation<'_, &Error>; _] = [
+            ("derrno", derrno),
+            (FULL_VERDICT, full_verdict),
+            (ONE_QUESTION, one_question),
+        ];
+        if bench.compare(case, &mix, &all) && !bench.programs.is_empty() {
+            let calls = mix.draw(CALLS);
+            run_programs(
+                bench,
+                &errors,
+                &calls,
+                derrno.pass(Mode::Throughput, &calls),
+            );
+        }
     }
+}
+
+/// Adds the times of the other languages to the last result. `errors` is sorted.
+fn run_programs(bench: &mut Bench, errors: &[&Error], calls: &[&Error], retries: u32) {
+    let result = bench.results.last_mut().expect("a case was measured");
+    let Case { table, size, .. } = result.case;
+    let mut input = format!("{table} {size} {} {}\n", calls.len(), bench.rounds);
+    for error in errors {
+        input += &format!("{} {} {}\n", error.number, error.detail, error.text);
+    }
+    for call in calls {
+        input += &format!("{}\n", errors.partition_point(|error| error < call));
+    }
+    for program in &bench.programs {
+        let time = program.time(&input, retries);
+        result
+            .times
+            .extend(time.map(|time| (program.name, [time; 2])));
+    }
+}
+
+/// Returns every prefix and suffix of a text, and the text with a character inserted, replaced or
+/// deleted at each position.
+fn mutations(text: &str) -> impl Iterator<Item = String> {
+    let splits = (0..=text.len()).filter_map(|at| text.split_at_checked(at));
+    splits.flat_map(|(start, end)| {
+        let rest = end.get(1..).unwrap_or_default();
+        [
+            start.to_owned(),
+            end.to_owned(),
+            format!("{start}#{end}"),
+            format!("{start}#{rest}"),
+            format!("{start}{rest}"),
+        ]
+    })
 }
 
 /// Combines every number with every detail and every text, including unknown ones. This keeps the

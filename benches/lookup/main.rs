@@ -1,18 +1,27 @@
 //! Measures derrno against hand-written code and the usual maps; see docs/BENCHMARKS.md.
 
-mod by_hand;
 mod chart;
 mod decisions;
+mod full_verdict;
 mod measure;
 mod mix;
+mod one_question;
+mod program;
 mod report;
 mod tables;
+
+// Every domain gets the same items, whether or not it needs them.
+#[allow(unused, clippy::all)]
+mod generated {
+    include!(concat!(env!("OUT_DIR"), "/generated.rs"));
+}
 
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use measure::{Bench, Measurement};
+use program::Program;
 
 const USAGE: &str = "\
 usage: cargo bench -- [OPTION]... [WORD]...
@@ -22,6 +31,8 @@ usage: cargo bench -- [OPTION]... [WORD]...
   --json      print JSON instead of Markdown
   --rounds N  report the fastest of N rounds (default: 11)
   --save DIR  run all cases, and write DIR/RESULTS.md and DIR/lookup.svg
+  --program NAME=FILE
+              also time the decisions in this program, as `make bench` does for C and Go
 
 Relative paths start at the root of the repository.";
 
@@ -34,6 +45,7 @@ struct Options {
     json: bool,
     rounds: Option<NonZeroUsize>,
     save: Option<PathBuf>,
+    programs: Vec<Program>,
     help: bool,
 }
 
@@ -53,6 +65,12 @@ fn options() -> Result<Options, String> {
                 options.rounds = Some(rounds.or(Err("--rounds requires a positive integer"))?);
             }
             "--save" => options.save = Some(root.join(value()?)),
+            "--program" => {
+                let value = value()?.leak().split_once('=');
+                let (name, file) = value.ok_or("--program requires NAME=FILE")?;
+                let path = root.join(file);
+                options.programs.push(Program { name, path });
+            }
             "--help" | "-h" => options.help = true,
             _ if word.starts_with('-') => return Err(format!("unknown option {word}\n\n{USAGE}")),
             _ => options.words.push(word),
@@ -78,10 +96,11 @@ fn run() -> Result<String, String> {
     let mut bench = Bench {
         words: options.words,
         rounds: options.rounds.map_or(DEFAULT_ROUNDS, NonZeroUsize::get),
+        programs: options.programs,
         results: Vec::new(),
     };
     if let Some(path) = &options.mix {
-        tables::any_domain(&mut bench, &mix::read(path)?);
+        tables::any_domain(&mut bench, &mix::read(path)?, &[]);
     } else {
         decisions::run(&mut bench);
         tables::run(&mut bench);

@@ -7,9 +7,10 @@ use std::io::IsTerminal;
 use rustix::time::{ClockId, clock_gettime};
 
 use crate::mix::Mix;
+use crate::program::Program;
 
 /// The number of calls per pass, which is too many for the branch predictor to learn their order.
-const CALLS: usize = 1 << 18;
+pub(crate) const CALLS: usize = 1 << 18;
 
 /// The name of the lower bound, which is measured with every case.
 pub(crate) const FLOOR: &str = "array load";
@@ -23,6 +24,15 @@ pub(crate) enum Group {
 }
 
 impl Group {
+    /// Returns the modes that are reported. A caller branches on a decision, and the CPU predicts
+    /// a branch instead of waiting for it, so a decision has no latency.
+    pub(crate) fn modes(self) -> &'static [(Mode, &'static str)] {
+        match self {
+            Group::Decision => &[(Mode::Throughput, "Branching on the result")],
+            _ => &MODES,
+        }
+    }
+
     pub(crate) fn name(self) -> &'static str {
         match self {
             Group::Decision => "decision",
@@ -115,20 +125,22 @@ pub(crate) struct Bench {
     /// A case runs if its name contains all of these.
     pub(crate) words: Vec<String>,
     pub(crate) rounds: usize,
+    pub(crate) programs: Vec<Program>,
     pub(crate) results: Vec<Measurement>,
 }
 
 impl Bench {
-    /// Measures a case. Panics if the implementations disagree about any key of the mix.
+    /// Measures a case, or returns `false` if it is not selected. Panics if the implementations
+    /// disagree about any key of the mix.
     pub(crate) fn compare<K: Copy + Debug>(
         &mut self,
         case: Case,
         mix: &Mix<K>,
         implementations: &[Implementation<'_, K>],
-    ) {
+    ) -> bool {
         let name = format!("{}/{}/{}", case.group.name(), case.table, mix.name);
         if !self.words.iter().all(|word| name.contains(word)) {
-            return;
+            return false;
         }
         if std::io::stderr().is_terminal() {
             eprintln!("measuring {name}");
@@ -142,12 +154,14 @@ impl Bench {
             );
         }
         let times = best_times(implementations, &mix.draw(CALLS), self.rounds);
-        let names = implementations.iter().map(|(name, _)| *name).chain([FLOOR]);
+        let floor = (case.group != Group::Decision).then_some(FLOOR);
+        let names = implementations.iter().map(|(name, _)| *name).chain(floor);
         self.results.push(Measurement {
             case,
             mix: mix.name,
             times: names.zip(times).collect(),
         });
+        true
     }
 }
 

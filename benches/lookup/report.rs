@@ -2,7 +2,8 @@
 
 use serde_json::{Map, json};
 
-use crate::measure::{FLOOR, Group, MODES, Measurement, Mode};
+use crate::decisions::{FULL_VERDICT, ONE_QUESTION};
+use crate::measure::{FLOOR, Group, Measurement, Mode};
 
 /// Times within this factor of the best one count as a tie.
 const TIE: f64 = 1.05;
@@ -10,11 +11,61 @@ const TIE: f64 = 1.05;
 /// Returns the contents of RESULTS.md.
 pub(crate) fn page(results: &[Measurement]) -> String {
     format!(
-        "# Benchmark results\n\n\
-         `cargo bench -- --save benches` wrote this page; do not edit it.\n\
-         [The tutorial](../docs/BENCHMARKS.md) explains the rows, the columns and the method.\n\n\
-         ![Time per lookup by table size, for derrno and its alternatives](lookup.svg)\n\n{}",
+        "# Benchmark results\n\n{}\n\
+         ![Time per lookup by table size, for derrno and its alternatives](lookup.svg)\n\n\
+         `make bench OPTIONS='--save benches'` wrote this page; do not edit it.\n\
+         [The tutorial](../docs/BENCHMARKS.md) explains the rows, the columns and the method.\n\n{}",
+        summary(results),
         markdown(results)
+    )
+}
+
+/// Compares derrno's throughput with that of its closest rivals, over all cases of a group.
+fn summary(results: &[Measurement]) -> String {
+    let headings = [
+        "derrno against",
+        "faster",
+        "level",
+        "slower",
+        "derrno's time / the rival's",
+    ];
+    let mut rows = vec![headings.map(String::from).to_vec()];
+    for (group, rival, label) in [
+        (
+            Group::Decision,
+            FULL_VERDICT,
+            "retry decision: a `match` with the full verdict",
+        ),
+        (
+            Group::Decision,
+            ONE_QUESTION,
+            "retry decision: a `match` for one question",
+        ),
+        (Group::Number, "match", "number to verdict: `match`"),
+        (Group::Number, "hashbrown", "number to verdict: hashbrown"),
+        (Group::Number, "phf", "number to verdict: phf"),
+        (Group::Name, "match", "name to code: `match`"),
+        (Group::Name, "hashbrown", "name to code: hashbrown"),
+    ] {
+        let cases = results.iter().filter(|result| result.case.group == group);
+        let mut ratios = Vec::from_iter(cases.filter_map(|case| {
+            Some(case.time("derrno", Mode::Throughput)? / case.time(rival, Mode::Throughput)?)
+        }));
+        ratios.sort_by(f64::total_cmp);
+        let faster = ratios.iter().filter(|ratio| **ratio * TIE < 1.0).count();
+        let slower = ratios.iter().filter(|ratio| **ratio > TIE).count();
+        let mut row = vec![label.to_owned()];
+        row.extend([faster, ratios.len() - faster - slower, slower].map(|n| n.to_string()));
+        row.push(format!(
+            "{:.2} to {:.2}",
+            ratios[0],
+            ratios[ratios.len() - 1]
+        ));
+        rows.push(row);
+    }
+    format!(
+        "The counts are cases, compared by throughput.\n\n{}",
+        align(rows)
     )
 }
 
@@ -32,7 +83,7 @@ pub(crate) fn markdown(results: &[Measurement]) -> String {
             Group::Number => "\n## From a number to its verdict\n",
             Group::Name => "\n## From a name to its code\n",
         };
-        for (mode, title) in MODES {
+        for &(mode, title) in group[0].case.group.modes() {
             text += &format!("\n{}", table(group, mode, title));
         }
     }
@@ -92,7 +143,7 @@ pub(crate) fn json(results: &[Measurement]) -> String {
             "size": result.case.size,
             "mix": result.mix,
             "throughput_ns": times(Mode::Throughput),
-            "latency_ns": times(Mode::Latency),
+            "latency_ns": (result.case.group != Group::Decision).then(|| times(Mode::Latency)),
         })
     };
     let cases: Vec<_> = results.iter().map(case).collect();

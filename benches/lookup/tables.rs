@@ -7,15 +7,12 @@ use std::hash::Hash;
 use derrno::{Domain, Row, Status, Table, codes};
 use fastrand::Rng;
 
+use crate::generated;
 use crate::measure::{Bench, Case, Group, Implementation, lookup};
 use crate::mix::{Mix, SEED};
 
-mod generated {
-    include!(concat!(env!("OUT_DIR"), "/generated.rs"));
-}
-
 /// The name of the case whose domain is known only at run time.
-pub(crate) const ANY_DOMAIN: &str = "any domain";
+const ANY_DOMAIN: &str = "all";
 
 pub(crate) fn rows(domain: Domain) -> impl Iterator<Item = Row> {
     Table::for_domain(domain)
@@ -63,8 +60,18 @@ pub(crate) fn run(bench: &mut Bench) {
     by_number!(bench, jetstream);
     by_number!(bench, sqlstate);
     let all: Vec<_> = all_codes().collect();
-    any_domain(bench, &Mix::uniform(&all));
-    any_domain(bench, &Mix::skewed_at_random(&all));
+    let compiled: [Implementation<'_, u64>; _] = {
+        use generated::any_domain::{MISSING, PHF, by_match};
+        [
+            ("match", lookup!(|key| by_match(key))),
+            (
+                "phf",
+                lookup!(|key| PHF.get(&key).copied().unwrap_or(MISSING)),
+            ),
+        ]
+    };
+    any_domain(bench, &Mix::uniform(&all), &compiled);
+    any_domain(bench, &Mix::skewed_at_random(&all), &compiled);
     by_name!(bench, Domain::ZOOKEEPER, zookeeper_names);
     by_name!(bench, Domain::FAUNA, fauna_names);
     by_name!(bench, Domain::JETSTREAM, jetstream_names);
@@ -123,11 +130,15 @@ fn by_name(
 
 fn all_codes() -> impl Iterator<Item = Status> {
     let rows = Domain::ALL.iter().copied().flat_map(rows);
-    (rows.map(|row| row.status())).filter(|status| status.context().is_none())
+    (rows.map(|row| row.status())).filter(|status| status.context_number() == 0)
 }
 
 /// Measures statuses from any domains. The maps hold those statuses and all codes of their domains.
-pub(crate) fn any_domain(bench: &mut Bench, mix: &Mix<Status>) {
+pub(crate) fn any_domain(
+    bench: &mut Bench,
+    mix: &Mix<Status>,
+    compiled: &[Implementation<'_, u64>],
+) {
     // The maps are faster with one integer than with a struct.
     let pack = |status: Status| (status.native() as u64) << 32 | u64::from(status.place());
     let derrno = lookup!(|key: u64| {
@@ -144,7 +155,7 @@ pub(crate) fn any_domain(bench: &mut Bench, mix: &Mix<Status>) {
         Group::Number,
         ANY_DOMAIN,
         &mix,
-        &[("derrno", derrno)],
+        &[&[("derrno", derrno as _)], compiled].concat(),
     );
 }
 

@@ -3,7 +3,7 @@
 
 use std::process::Command;
 
-use derrno_tests::workspace::{read, root, scratch, stdout};
+use derrno_tests::workspace::{read, root, scratch, stdout, tool};
 
 fn bench(arguments: &str) -> Command {
     let mut cargo = Command::new(env!("CARGO"));
@@ -23,7 +23,12 @@ fn assert_fails(command: &mut Command, expected: &str) {
 #[test]
 fn all_implementations_agree_and_the_results_list_every_case() {
     let out = scratch("bench-results");
-    stdout(bench("--save").arg(&out));
+    // Other tests are using the library, so make must not rebuild it.
+    let mut make = Command::new("make");
+    make.current_dir(root(""))
+        .args(["-s", "-o", "lib", "bench"]);
+    make.arg(format!("VENDOR={} vendor", tool().display()));
+    stdout(make.arg(format!("OPTIONS=--rounds 1 --save {}", out.display())));
     let saved = |name| std::fs::read_to_string(out.join(name)).expect("the file was saved");
     let cases = |page: String| -> Vec<String> {
         let labels = page.lines().filter_map(|line| line.split('|').nth(1));
@@ -65,6 +70,7 @@ fn bad_input_is_rejected() {
         ("--mix missing.txt", "/missing.txt: "),
         ("--mix", "requires a value"),
         ("--rounds 0", "positive integer"),
+        ("--program go", "NAME=FILE"),
         ("--jsno", "unknown option"),
         ("fluss fauna", "no case matches"),
         ("--save target fluss", "runs all cases"),
