@@ -2,7 +2,7 @@
 // subdirectories the paths of the real clients, so the benchmark needs no download.
 module github.com
 
-go 1.22
+go 1.23
 
 require example.com/derrno/bindings/go v0.0.0
 
