@@ -16,6 +16,7 @@ from recipes import nats as recipes
 from writers import VALUES_PER_LANE
 
 STREAMS = "soak", "KV_soak"
+DUPLICATE_WINDOW = 120  # seconds; the server's default
 
 
 @contextlib.asynccontextmanager
@@ -41,7 +42,7 @@ async def with_recipe(urls, recipe, **timeout):
         kv = await js.key_value("soak")
 
         async def publish(value):
-            await recipes.publish(js, f"soak.{value}", b"", str(value))
+            await recipes.publish(js, f"soak.{value}", b"", str(value), DUPLICATE_WINDOW)
 
         async def counter(value):
             await recipes.increment(kv, "counter", str(value // VALUES_PER_LANE), value)
@@ -52,7 +53,9 @@ async def with_recipe(urls, recipe, **timeout):
 
         @derrno.retry(30, "idempotent", rereads=True)
         async def counter_without_token(value):
-            await recipes.increment.__wrapped__(kv, "counter", "", connection.new_inbox())
+            entry = await kv.get("counter")
+            count = json.loads(entry.value)["count"] + 1
+            await kv.update("counter", json.dumps({"count": count}).encode(), entry.revision)
 
         writes = publish, counter, publish_without_id, counter_without_token
         yield next(write for write in writes if write.__name__ == recipe)
@@ -117,8 +120,9 @@ class Cluster(Driver):
             "guarded": dict(ports=relayed, header=guard),
             "no reconnects": dict(ports=direct, **once),
         }
+        publish = dict(ports=relayed, recipe="publish")
         return [
-            Writer("publish", dict(ports=relayed, recipe="publish"), 4, 0.2, recipe="publish"),
+            Writer("publish", publish, 4, 0.2, recipe="publish", deadline=DUPLICATE_WINDOW / 2),
             self.counter(recipe="counter"),
             *(
                 Writer(name, call, **options, pace_after_failure=0.1)

@@ -11,7 +11,10 @@ import psycopg
 from driver import NETWORK_FAULTS, Driver, Writer, limit_file_size, repeating, send
 from postgres import OWNER, Postgres
 from process import free_port
-from recipes.postgresql_orders import SCHEMA, Orders
+from recipes.postgresql_orders import SCHEMA, write_once
+
+TABLES = """CREATE TABLE log (n bigint); CREATE TABLE counter AS SELECT 0 AS n;
+            CREATE TABLE orders (item bigint); CREATE TABLE totals AS SELECT 0 AS orders"""
 
 
 def open_connection(port, options=""):
@@ -31,13 +34,16 @@ def connect(port, style=None, options="", method=None):
 
 @contextlib.contextmanager
 def connect_recipe(port, method):
-    orders = Orders(
-        f"host=127.0.0.1 port={port} user={OWNER} dbname=postgres application_name=writer"
-    )
-    try:
-        yield lambda value: getattr(orders, method)(str(value), value)
-    finally:
-        orders.db.close()
+    conninfo = f"host=127.0.0.1 port={port} user={OWNER} dbname=postgres application_name=writer"
+    if method == "insert_and_count":
+        conninfo += " options='-c default_transaction_isolation=serializable'"
+
+    def store(db, value):
+        db.execute("INSERT INTO orders VALUES (%s)", [value])
+        if method == "insert_and_count":
+            db.execute("UPDATE totals SET orders = orders + 1")
+
+    yield lambda value: write_once(conninfo, str(value), lambda db: store(db, value))
 
 
 @contextlib.contextmanager
@@ -106,7 +112,7 @@ class Cluster(Driver):
         }
         self.server = Postgres(free_port(), **self.settings)
         self.nodes = [self.server]
-        self.sql("CREATE TABLE log (n bigint); CREATE TABLE counter AS SELECT 0 AS n", SCHEMA)
+        self.sql(TABLES, SCHEMA)
         self.version = self.sql("SHOW server_version")[0].split()[0]
 
     def sql(self, *statements):

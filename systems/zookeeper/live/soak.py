@@ -21,6 +21,7 @@ from recipes import zookeeper as recipes
 from writers import VALUES_PER_LANE
 
 SEQUENCE, READ_ONLY = 2, 1  # libzookeeper flags
+RECIPES = "create", "claim", "sequential create", "counter", "locked counter"
 starting, lasting = threading.Lock(), contextlib.ExitStack()
 
 
@@ -98,22 +99,35 @@ def libzookeeper(hosts, read_only):
 
 @contextlib.contextmanager
 def recipe(hosts, name):
-    client = KazooClient(hosts)
+    # Only `Lock` and `client.retry` use this setting. The recipes' calls are sent once.
+    client = KazooClient(hosts, command_retry=KazooRetry(max_tries=-1, max_delay=0.3))
 
     def create(value):
+        recipes.create(client, "/soak", value, b"")
+
+    def claim(value):
         # The lanes compete for the same paths.
-        recipes.create(client, f"/created/{value % VALUES_PER_LANE}", b"%d" % value)
+        recipes.claim(client, f"/created/{value % VALUES_PER_LANE}", b"%d" % value)
 
     def sequential(value):
-        path = recipes.create_sequential(client, "/soak", b"", str(value))
-        assert path.startswith(f"/soak/{value}-"), path
+        recipes.create_sequential(client, "/soak", b"", str(value))
 
     def counter(value):
         recipes.increment(client, "/counter", str(value // VALUES_PER_LANE), value)
 
+    def locked(value):
+        """A write by a former lock holder would lose an increment."""
+        lock = client.Lock("/lock")
+        lock.acquire()
+        try:
+            count = int(client.retry(client.get, "/locked")[0] or 0)
+            recipes.set_locked(client, lock, "/locked", b"%d" % (count + 1))
+        finally:
+            client.retry(lock.release)
+
     client.start()
     try:
-        yield {"create": create, "sequential create": sequential, "counter": counter}[name]
+        yield dict(zip(RECIPES, (create, claim, sequential, counter, locked)))[name]
     finally:
         client.stop()
         client.close()
@@ -159,7 +173,7 @@ class Cluster(Driver):
         self.version = ask(self.ensemble.leader(), b"srvr").split()[2].partition("-")[0]
         with session(self.ensemble.names) as client:
             retry = KazooRetry(max_tries=10)
-            for path in "/soak", "/soak-tokens", "/created", "/counter":
+            for path in "/soak", "/soak-tokens", "/created", "/counter", "/locked":
                 retry(client.ensure_path, path)
             retry(client.set, "/counter", b'{"count": 0, "tokens": {}}')
 
@@ -182,9 +196,10 @@ class Cluster(Driver):
                 pace=0.2,
                 patience=math.inf,  # losing a race for a path is not a reason to reconnect
                 recipe=name,
-                counter=name == "counter",
+                counter=name.endswith("counter"),
+                doubt_after=("not_found",) if name == "locked counter" else (),  # a lost lock
             )
-            for name in ("create", "sequential create", "counter")
+            for name in RECIPES
         ]
         # Each of these writers is configured with a single server, so it stays connected when that
         # server becomes read-only.
@@ -214,7 +229,10 @@ class Cluster(Driver):
     def counters(self):
         with session(self.ensemble.names) as client:
             client.sync("/counter")
-            return {"counter": json.loads(client.get("/counter")[0])["count"]}
+            return {
+                "counter": json.loads(client.get("/counter")[0])["count"],
+                "locked counter": int(client.get("/locked")[0] or 0),
+            }
 
     def needs_no_fault(self, code):
         return code.kind in ("conflict", "already_exists")

@@ -84,7 +84,8 @@ def check(cluster, writes, faults, stored, counters, assumed=()):
         if recipe:
             counts.update({"writes": 1, outcome: 1, "writes hit": int(bool(hit_by))})
             retried[recipe].update(name_of(code) for _, code in write.errors)
-            if outcome == "in doubt" and had_time(write, faults):
+            is_resolvable = outcome == "in doubt" and code.kind not in write.writer.doubt_after
+            if is_resolvable and had_time(write, faults):
                 counts["unresolved"] += 1
                 unresolved.append(f"in doubt after recovery: {recipe} {write.value}: {write.text}")
             continue

@@ -71,6 +71,7 @@ class Writer:
     recipe: str = ""  # the name in RESULTS.md; writers with the same name are counted together
     counter: bool = False  # the recipe adds 1 to a counter instead of storing the value
     deadline: float = 30  # the recipe's timeout, in seconds
+    doubt_after: tuple = ()  # the error kinds after which the recipe cannot resolve its doubt
 
 
 class Driver:
