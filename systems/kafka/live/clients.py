@@ -87,12 +87,16 @@ def java_failure(call, once=False):
     return None
 
 
+def confluent_status(error):
+    return derrno.from_error("kafka", error.code())
+
+
 def confluent_failure(call):
     """Runs a confluent-kafka call and classifies its exception. Returns None on success."""
     try:
         call()
     except confluent_kafka.KafkaException as error:
-        return Failure(derrno.from_error(error), str(error))
+        return Failure(confluent_status(error.args[0]), str(error))
     return None
 
 
@@ -216,7 +220,7 @@ class Confluent:
             while report.empty():
                 self.producer.poll(0.05)
             error = report.get()
-            return error and Failure(derrno.from_error(error), str(error))
+            return error and Failure(confluent_status(error), str(error))
 
         return (
             (lambda: failure._replace(code=failure.code.with_facts(derrno.Facts.NOT_SENT)))

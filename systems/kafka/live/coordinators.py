@@ -3,8 +3,8 @@
 import contextlib
 
 import confluent_kafka
-import derrno
-from clients import Confluent, Java, confluent_failure, java, java_failure, properties
+from clients import Confluent, Java, confluent_failure, confluent_status
+from clients import java, java_failure, properties
 from confluent_kafka.admin import NewTopic
 from process import TIMEOUT, until
 from records import ANY_REPLICA, guest, read_back, results, send
@@ -176,7 +176,7 @@ def offsets(kafka):
             check(f"{what} (Java)", poll())
         for what, offset in ("an offset out of range", 999), ("the end of a partition", 1):
             second.assign([confluent_kafka.TopicPartition(topic, 0, offset)])
-            show(f"{what} (confluent-kafka)", derrno.from_error(second.poll(TIMEOUT).error()))
+            show(f"{what} (confluent-kafka)", confluent_status(second.poll(TIMEOUT).error()))
 
         member.subscribe([topic])
         until("the member joins", lambda: (member.poll(0.05), member.assignment())[1])

@@ -1,4 +1,4 @@
-"""The soak driver for Kafka, using the Java client, confluent-kafka and kafka-python.
+"""The soak driver for Kafka, using the Java client and confluent-kafka.
 
 All writers use acks=all, and the topic requires two in-sync replicas, so Kafka must not lose an
 acknowledged record.
@@ -9,46 +9,13 @@ import itertools
 import threading
 import time
 
-import derrno
-from clients import (
-    NO_RETRIES,
-    Confluent,
-    Failure,
-    Java,
-    elect_preferred_leaders,
-    java,
-    prefer,
-    sent_once,
-)
+from clients import NO_RETRIES, Confluent, Java, elect_preferred_leaders, java, prefer
 from cluster import START_TIMEOUT, Kafka
 from driver import Driver, Failed, Writer, frozen_by
-from kafka import KafkaProducer
-from kafka.errors import KafkaError
-from process import TIMEOUT, within
+from process import within
 
 TOPIC = "log"
-
-
-class KafkaPython:
-    """kafka-python's producer, which must be configured for a single attempt."""
-
-    def __init__(self, settings):
-        self.producer = KafkaProducer(
-            **{name.replace(".", "_"): value for name, value in settings.items()}
-        )
-
-    def send(self, topic, value):
-        def wait():
-            try:
-                self.producer.send(topic, value.encode()).get(TIMEOUT)
-            except KafkaError as error:
-                return Failure(sent_once(derrno.from_error(error)), repr(error))
-            return None
-
-        return wait
-
-
-CLIENTS = {"java": Java, "confluent-kafka": Confluent, "kafka-python": KafkaPython}
+CLIENTS = {"java": Java, "confluent-kafka": Confluent}
 _producers, _creating, _lanes = [], threading.Lock(), itertools.count()
 
 
@@ -114,7 +81,6 @@ class Cluster(Driver):
 
         return [
             writer("Java", "java", NO_RETRIES, NO_RETRIES, some_retries(True), lanes=24),
-            writer("kafka-python", "kafka-python", NO_RETRIES),
             writer(
                 "librdkafka",
                 "confluent-kafka",

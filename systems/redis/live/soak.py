@@ -7,8 +7,9 @@ replica to catch up. A node keeps its role across restarts.
 import contextlib
 import threading
 
+import derrno
 import redis
-from driver import Driver, Writer
+from driver import Driver, Failed, Writer
 from process import Server, free_port, server, until
 from redis.backoff import ConstantBackoff
 from redis.retry import Retry
@@ -27,9 +28,24 @@ def role(port):
 
 
 @contextlib.contextmanager
+def classifying(facts):
+    """derrno has no adapter for redis-py, so this looks up the first word of the server's reply."""
+    try:
+        yield
+    except redis.RedisError as error:
+        word = error.status_code  # set if redis-py has removed the word from the message
+        if not word and isinstance(error, redis.ResponseError):
+            word = str(error).rpartition("caused error: ")[2].split()[0]
+        status = derrno.from_error("redis", word, facts=facts) if word else derrno.no_response()
+        raise Failed(status, repr(error)) from None
+
+
+@contextlib.contextmanager
 def connect(ports, style, retries=0):
+    facts = derrno.Facts.SINGLE_STEP if style == "command" else derrno.Facts.SEVERAL_STEPS
     with client(next(port for port in ports if role(port) == "master"), retries) as primary:
 
+        @classifying(facts | derrno.Facts.RESENT if retries else facts)
         def write(value):
             if style == "transaction":
                 primary.pipeline().rpush("log", value).incr("count").execute()
