@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
+use derrno::log::{Backtrace, Record};
 use derrno_tests::board::{self, BOARDS};
 use derrno_tests::workspace::{read, root, scratch, stdout, tool};
 
@@ -60,7 +61,21 @@ fn in_rust() {
             ),
         ];
         let source = "tests/programs/firmware/rust/src/bin/assertions.rs";
-        assert_apart(&elf, &board.run(&elf).serial, source, &expected);
+        let log = board.run(&elf).serial;
+        assert_apart(&elf, &log, source, &expected);
+
+        // A device that is offline drops its older backtraces.
+        let frames = log.split(|byte| *byte == 0);
+        let bare = frames.flat_map(Record::from_frame).flat_map(|record| {
+            let backtrace = Backtrace::new(&[]);
+            Record {
+                backtrace,
+                ..record
+            }
+            .to_frame()
+        });
+        let groups = crashes(&elf, &Vec::from_iter(bare), source, &["--group"]);
+        assert_eq!(groups.len(), expected.len());
     }
 }
 

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use derrno_tests::block;
 use derrno_tests::board::{BOARDS, Board, cross_cargo, target};
-use derrno_tests::workspace::{prepared, root, run, scratch, tool};
+use derrno_tests::workspace::{prepared, root, run, scratch, stdout, tool};
 
 use super::c_logger::{link, program, with_freertos, words};
 
@@ -70,6 +70,14 @@ fn assert_every_failure_is_explained(board: &Board, elf: &Path) -> String {
     assert_in_order(next_boot(), &["RESET_WATCHDOG version 7"]);
     assert_in_order(next_boot(), &["RESET_POWER_ON version 7"]);
     assert!(log.contains("lost power"));
+    let mut group = Command::new(tool());
+    group.args(["decode", "--group", "--elf"]).arg(elf);
+    let groups = stdout(group.arg(elf.with_extension("serial")));
+    let hang = groups.lines().find(|line| line.contains(" WATCHDOG in "));
+    assert!(
+        hang.is_some_and(|line| !line.contains("hang at")),
+        "a hang is grouped by its function:\n{groups}"
+    );
     log
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::io::{self, BufWriter, Write, stdout};
 use std::rc::Rc;
 
+use derrno::codes::boot;
 use derrno::{Code, Severity};
 use derrno_text::report::printable;
 use serde_json::json;
@@ -32,6 +33,9 @@ struct Key {
     site: Option<Frame>,
     /// The caller of a crash's site. Many assertions can share the function that logs them.
     caller: Option<Frame>,
+    /// The device's hash of the callers, for a crash whose backtrace was dropped. Its site may be a
+    /// panic handler that all assertions share.
+    identity: Option<u32>,
 }
 
 #[derive(Default)]
@@ -111,13 +115,23 @@ impl<W> Sink for Groups<'_, W> {
         if event.severity == Severity::INFO || entry.record.count == 0 {
             return Ok(());
         }
-        let [site, caller] = call_site(&event);
+        let (record, [mut site, caller]) = (&entry.record, call_site(&event));
+        // A watchdog interrupts the same loop at a different instruction each time.
+        if let Some(site) = &mut site
+            && site.function.is_some()
+            && record.status.is(boot::WATCHDOG)
+        {
+            (site.line, site.address) = (None, 0);
+        }
+        let lacks_callers = matches!(record.status.code(), boot::PANIC | boot::FAULT)
+            && record.backtrace.is_empty();
         let key = Key {
             severity: event.severity,
             code: entry.record.status.code(),
             label: event.code.label_without_facts.clone(),
             site,
             caller,
+            identity: record.args.first().copied().filter(|_| lacks_callers),
         };
         if is_full && !version.groups.contains_key(&key) {
             self.omitted += 1;
@@ -195,12 +209,19 @@ fn write_group(out: &mut impl Write, key: &Key, group: &Group, is_new: bool) -> 
     )?;
     match &key.site {
         Some(site) if site.is_unconfirmed => write!(out, " maybe in {site}")?,
+        Some(Frame {
+            function: Some(function),
+            line: None,
+            address: 0,
+            ..
+        }) => write!(out, " in {function}")?,
         Some(site) if site.function.is_some() => write!(out, " in {site}")?,
         Some(site) => write!(out, " {}", site.position())?,
         None => {}
     }
     match &key.caller {
         Some(caller) => writeln!(out, ", from {caller}"),
+        None if key.identity.is_some() => writeln!(out, " (no backtrace)"),
         None => writeln!(out),
     }
 }

@@ -166,7 +166,13 @@ impl<W: Write> Printer<W> {
             write!(out, ": {fault}")?;
         }
         if let Some(message) = message {
-            write!(out, ": {message}")?;
+            // The device does not compare the messages of the crashes that it merges.
+            let label = if record.count > 1 {
+                ", first message"
+            } else {
+                ""
+            };
+            write!(out, "{label}: {message}")?;
         }
         if self.is_verbose {
             write_verdict(out, &event.code)?;
