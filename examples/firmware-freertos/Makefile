@@ -7,7 +7,7 @@ OUT ?= build
 FREERTOS_CRATE = freertos-next@0.12.0
 FREERTOS = $(OUT)/freertos/FreeRTOS-Kernel
 
-CROSS_FLAGS = -mcpu=cortex-m3 -mthumb -std=c11 -Os -g -Wall -Wextra -Werror -ffunction-sections -fdata-sections \
+CROSS_FLAGS = -mcpu=cortex-m3 -mthumb -std=c11 -Os -g -fno-crossjumping -Wall -Wextra -Werror -ffunction-sections -fdata-sections \
 	-I. -I$(OUT)/derrno -I$(FREERTOS)/include -I$(FREERTOS)/portable/GCC/ARM_CM3 \
 	--specs=nano.specs --specs=nosys.specs -nostartfiles -Tmps2-an385.ld -Wl,--gc-sections,--build-id
 SOURCES = $(wildcard *.c) $(OUT)/derrno/derrno.c \
