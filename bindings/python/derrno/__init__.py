@@ -21,6 +21,7 @@ from ._retry import (
     resumed,
     retry,
 )
+from ._transaction import transaction
 from ._words import Advice, Effect, Family, Kind, Lost, Operation, Origin, Severity, StopReason
 
 __all__ = [
@@ -53,5 +54,6 @@ __all__ = [
     "resumed",
     "retry",
     "rows",
+    "transaction",
     "wire",
 ]

@@ -59,3 +59,12 @@ def checked(facts: object) -> Facts:
     if not isinstance(facts, Facts):
         raise TypeError(f"facts must be a derrno.Facts, such as Facts.READ, not {facts!r}")
     return facts
+
+
+def attach(error: BaseException, facts: Facts) -> None:
+    """Records facts on an exception, where `from_error` finds them."""
+    vars(error)["_derrno_facts"] = attached(error) | facts
+
+
+def attached(error: BaseException) -> Facts:
+    return checked(vars(error).get("_derrno_facts", NO_FACTS))

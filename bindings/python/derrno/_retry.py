@@ -19,7 +19,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from typing import Any, Final, Generic, ParamSpec, TypeAlias, TypeVar, cast
 
 from ._facts import NO_FACTS, Doubt, Facts, checked
-from ._from_error import from_error
+from ._from_error import LoopInDoubt, from_error, wraps_doubt
 from ._native import Budget, Status, Options, Request, doubt_message
 from ._native import now as _now
 from ._traceback import hidden_by_cleanup
@@ -52,7 +52,7 @@ RULED_OUT: Final = _Absent.RULED_OUT
 Verification: TypeAlias = Found[Any] | _Absent
 
 
-class InDoubt(Exception):
+class InDoubt(LoopInDoubt):
     """Raised if a request may have been applied, or may still be.
 
     `__cause__` is the last exception, and `status` is that of the last attempt. `reason` says why
@@ -166,7 +166,7 @@ class retry:
 
     - `transaction`, `rereads`: each attempt runs a whole transaction, or reads the current version
       before it writes. Either one makes the loop retry conflicts too. A transaction whose error has
-      `Facts.BEFORE_COMMIT` was not applied; roll it back or reconnect before the next attempt.
+      `Facts.BEFORE_COMMIT`, which `derrno.transaction` adds, was not applied.
     - `new_session`: the request may continue in a new session. Do not set this if the request
       relies on a lock, an ephemeral node or a transaction that the old session held.
     - `verify`: checks a request that is in doubt, at least once even after the deadline, and a
@@ -188,8 +188,8 @@ class retry:
     - `on_retry`: called with the `Attempt` after each failure that does not end the request. The
       "derrno" logger reports the same events at level INFO.
     - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s.
-    - `classify_with`: maps an exception to its status. `Facts.READ` in it is ignored, because
-      the body may have written before the call that failed.
+    - `classify_with`: maps an exception to its status, or to None to leave it to `from_error`.
+      `Facts.READ` is ignored, because the body may have written before the call that failed.
     - `sleep`: replaces `time.sleep` or `asyncio.sleep`. The delay counts as elapsed when it
       returns, so a test can pass `lambda seconds: None`.
 
@@ -215,7 +215,7 @@ class retry:
         retry_after: Callable[[Exception], float] | None = None,
         on_retry: Callable[[Attempt], Any] | None = None,
         cancel_on: threading.Event | asyncio.Event | None = None,
-        classify_with: Callable[[Exception], Status] = from_error,
+        classify_with: Callable[[Exception], Status | None] | None = None,
         sleep: Callable[[float], Any] | None = None,
     ) -> None:
         if not isinstance(timeout, int | float | None) or not isinstance(operation, str):
@@ -243,6 +243,7 @@ class retry:
             max_pause,
             dedup_window,
         )
+        self._facts = facts
         self._budget, self._not_applied, self._sleep = budget, classes, sleep
         self._verify, self._reconnect, self._on_retry = verify, reconnect, on_retry
         self._cancel_on, self._retry_after, self._classify = cancel_on, retry_after, classify_with
@@ -372,19 +373,22 @@ class _Run:
 
     def classify(self, error: Exception) -> Status:
         # A nested loop's doubt is an unknown error, whatever a custom classifier would say.
-        return (from_error if isinstance(error, InDoubt) else self.options._classify)(error)
+        custom = None if wraps_doubt(error) else self.options._classify
+        status = custom(error) if custom else None
+        return from_error(error, facts=self.options._facts) if status is None else status
 
     async def report(self, attempt: Attempt, error: Exception, unsent: bool) -> None:
         options, request = self.options, self.request
         self.error, self.note = error, ""
-        if isinstance(error, options._not_applied) and not isinstance(error, InDoubt):
+        if isinstance(error, options._not_applied) and not wraps_doubt(error):
             self.status = attempt.status = Status(0, 0)
             return request.report_not_applied(self.now())
         status = self.classify(error)
         delay = options._retry_after and options._retry_after(error)
-        hidden = map(self.classify, hidden_by_cleanup(error, attempt._outer))
-        if any(each.domain and each.effect != "not_applied" for each in hidden):
-            status = status.with_facts(Facts.SEVERAL_STEPS)
+        for hidden in hidden_by_cleanup(error, attempt._outer):
+            earlier = self.classify(hidden)
+            if wraps_doubt(hidden) or earlier.domain and earlier.effect != "not_applied":
+                status = status.with_facts(Facts.SEVERAL_STEPS)
         status = request.report_failure(status, unsent, delay or 0, self.now(), _random())
         self.status = attempt.status = status
         if request.stop_reason is None and status.advice != "continue":

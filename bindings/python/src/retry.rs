@@ -202,7 +202,7 @@ impl Request {
         now: u32,
         random: u32,
     ) -> PyStatus {
-        // A traceback shows only that the last call was a read. The body may have written before
+        // A status shows only that the last call was a read. The body may have written before
         // it, so only the operation can state that the whole request writes nothing.
         let facts = Facts::from_bits(code.status.facts().bits() & !Facts::READ.bits());
         let mut code = code.clone();

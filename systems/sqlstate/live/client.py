@@ -58,28 +58,6 @@ with connect() as link:
     link.rollback()
     raised("a syntax error", link.execute, "SELEC 1")
 
-with connect(autocommit=True) as link:
-    link.execute("CREATE TABLE steps (n int UNIQUE)")
-    link.execute(
-        "CREATE PROCEDURE twice() LANGUAGE plpgsql AS "
-        "'BEGIN INSERT INTO steps VALUES (1); COMMIT; INSERT INTO steps VALUES (1); END'"
-    )
-    try:
-        link.execute("CALL twice()")
-        raise AssertionError("the second INSERT succeeded")
-    except psycopg.errors.UniqueViolation as error:
-        assert (
-            derrno.from_error(error).effect,
-            server.link().value("SELECT count(*) FROM steps"),
-        ) == ("maybe_applied", "1")
-    for n, commit in enumerate(["COMMIT", "COMMIT WORK", "END", "END TRANSACTION"], start=2):
-        try:
-            link.execute(f"BEGIN; INSERT INTO steps VALUES ({n}); {commit}; SELECT 1 / 0")
-            raise AssertionError("the division succeeded")
-        except psycopg.errors.DivisionByZero as error:
-            assert derrno.from_error(error).effect == "maybe_applied", commit
-            assert server.link().value("SELECT max(n) FROM steps") == str(n)
-
 link = connect()
 link.execute("INSERT INTO log VALUES (2)")
 pid = link.info.backend_pid

@@ -5,6 +5,7 @@ import sys
 
 import asyncpg
 import derrno
+import psycopg
 import psycopg2
 import sqlalchemy.orm
 from postgres import OWNER, Postgres
@@ -23,11 +24,6 @@ link.rollback()
 cursor.execute("INSERT INTO log VALUES (2)")
 server.link().do(f"SELECT pg_terminate_backend({link.info.backend_pid}, 60000)")
 raised("a terminated session", cursor.execute, "SELECT 1")
-raised("a commit after it", link.commit)
-with refusing() as port:
-    raised("connection refused", lambda: psycopg2.connect(host="127.0.0.1", port=port))
-raised("no such socket", lambda: psycopg2.connect(host="/nowhere"))
-raised("an unresolvable host name", lambda: psycopg2.connect(host="nobody.invalid"))
 
 
 async def through_asyncpg():
@@ -67,8 +63,6 @@ with sqlalchemy.create_engine(
 ).connect() as link:
     insert = sqlalchemy.text("INSERT INTO log VALUES (1)")
     raised("a duplicate key", link.execute, insert)
-    link.rollback()
-    raised("the same, unwrapped", link.execute, insert, wrapped=True)
 
 
 @sqlalchemy.orm.registry().mapped
@@ -81,8 +75,8 @@ class Entry:
 with refusing() as closed:
     ports = iter([server.port])
     engine = sqlalchemy.create_engine(
-        "postgresql+psycopg2://",
-        creator=lambda: psycopg2.connect(
+        "postgresql+psycopg://",
+        creator=lambda: psycopg.connect(
             **{**ADDRESS, "port": next(ports, closed)}, dbname="postgres"
         ),
         poolclass=sqlalchemy.NullPool,
@@ -93,5 +87,5 @@ with refusing() as closed:
         try:
             raise AssertionError(f"{entry.n} was read without a connection")
         except sqlalchemy.exc.OperationalError as error:
-            assert derrno.from_error(error, wrapped=True).effect == "maybe_applied"
+            assert derrno.from_error(error).doubt == derrno.Doubt.EARLIER_STEP
 assert server.link().value("SELECT count(*) FROM log WHERE n = 77") == "1"

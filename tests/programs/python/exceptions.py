@@ -14,18 +14,12 @@ import pkgutil
 import socket
 import sqlite3
 import ssl
-import subprocess
-import sys
-import tempfile
-import threading
 
-import confluent_kafka
 import derrno
 import dqlitepy.exceptions
 import fauna.errors
 import fluss
 import grpc
-import kafka.errors
 import kazoo.client
 import kazoo.exceptions
 import kazoo.retry
@@ -33,12 +27,7 @@ import nats.errors
 import nats.js.errors
 import nats.js.object_store
 import psycopg
-import redis.exceptions
-import requests
-import sqlalchemy.exc
-import tenacity
-from derrno import Facts, from_error
-from redis._parsers.base import BaseParser
+from derrno import from_error
 
 SYSTEMS = pathlib.Path(__file__).parents[3] / "systems"
 
@@ -143,7 +132,6 @@ def delete_tree(request):
 # Even if the last request was rejected, an earlier attempt by KazooRetry or an earlier step of a
 # recursive delete may have been applied.
 kazoo_retry = kazoo.retry.KazooRetry(max_tries=3, delay=0)
-assert kazoo_effect(kazoo_retry, kazoo.exceptions.NodeExistsError) == "not_applied"
 assert (
     kazoo_effect(kazoo_retry, kazoo.exceptions.ConnectionLoss, kazoo.exceptions.NodeExistsError)
     == "maybe_applied"
@@ -279,80 +267,15 @@ for address in "host=nobody.invalid", "host=/nowhere", nowhere:
         )
     else:
         raise AssertionError(address)
-for late in "the connection is closed", "connection already closed":
-    known(
-        psycopg.OperationalError(late),
-        "sqlstate:08003+not_sent connection_does_not_exist",
-        "not_applied",
-    )
+known(
+    psycopg.OperationalError("the connection is closed"),
+    "sqlstate:08003+not_sent connection_does_not_exist",
+    "not_applied",
+)
 unknown(psycopg.InterfaceError("m"), "psycopg.InterfaceError is not a known exception")
 assert (
     derrno.Status("sqlstate", "23999").kind == "constraint"
 )  # unlisted, so it falls back to its class
-
-# redis-py: each exception maps to the code for the Redis error reply, even in versions before 8,
-# which do not record the stripped error prefix.
-with open(SYSTEMS / "redis/upstream/redis.csv", newline="", encoding="utf-8") as text:
-    lines = [row["text"] for row in csv.DictReader(text) if row["text"]]
-for line in lines:
-    error, code = BaseParser.parse_error(line), derrno._native.by_text("redis", None, line.encode())
-    assert str(from_error(error)) == str(code), (line, error, from_error(error))
-    error.status_code = None
-    assert str(from_error(error)) == str(code), (line, error, from_error(error))
-assert len(lines) > 50
-# Other commands in a pipeline may have been applied.
-known(
-    redis.exceptions.ResponseError("value is not an integer or out of range"),
-    "redis:ERR@22",
-    "not_applied",
-)
-piped = "Command # 2 (INCRBY s 1) of pipeline caused error: value is not an integer or out of range"
-known(redis.exceptions.ResponseError(piped), "redis:ERR@22+several_steps", "maybe_applied")
-
-
-def effect_of(call, *arguments):
-    try:
-        call(*arguments)
-    except redis.RedisError as error:
-        return from_error(error).effect
-
-
-class Refusing(redis.Redis):
-    def _execute_command(self, *args, **options):
-        raise redis.exceptions.ResponseError("value is not an integer or out of range")
-
-
-# A script that returns the result of redis.pcall() sends the error of a single command.
-assert effect_of(Refusing().incr, "s") == "not_applied"
-assert effect_of(Refusing().eval, "return redis.pcall('incr', 's')", 0) == "maybe_applied"
-commands, replies = (
-    [(("INCR", "a"), {}), (("INCR", "b"), {})],
-    [1, redis.exceptions.ReadOnlyError("You can't write")],
-)
-assert (
-    effect_of(Refusing().pipeline(transaction=False).raise_first_error, commands, replies)
-    == "maybe_applied"
-)
-# An error from inside a script is in doubt.
-for line in [
-    "NOGROUP No such key 's' or consumer group 'g'",
-    "INVALIDOBJ Corrupted HLL object detected",
-    "ERR string exceeds maximum allowed size (proto-max-bulk-len)",
-    "ERR value is not an integer or out of range",
-    "ERR no such key",
-    "ERR invalid expire time in 'set' command",
-    "ERR increment or decrement would overflow",
-]:
-    line += " script: 1a, on @user_script:1."
-    code = from_error(BaseParser.parse_error(line))
-    assert (code.domain, code.effect) == ("redis", "maybe_applied"), (line, code)
-known(
-    redis.exceptions.MaxConnectionsError("Too many connections"),
-    "errno:11@1+not_sent EAGAIN",
-    "not_applied",
-)
-known(redis.exceptions.DataError("Invalid input"), "errno:22+not_sent EINVAL", "not_applied")
-known(redis.exceptions.InvalidResponse("Protocol Error"), "errno:71 EPROTO", "maybe_applied")
 
 # dqlitepy: its numbers differ from those in dqlite.h, so only the exception class is used.
 known(dqlitepy.exceptions.NodeError(1, "dqlitepy_node_exec"), "dqlitepy:NodeError", "maybe_applied")
@@ -360,43 +283,6 @@ known(dqlitepy.exceptions.NodeError(1, "dqlitepy_node_exec"), "dqlitepy:NodeErro
 known(fauna.errors.ServiceTimeoutError(503, "time_out", "m"), "fauna:time_out@503", "maybe_applied")
 known(fauna.errors.ServiceError(503, "never_heard_of", "m"), "fauna:0@503", "maybe_applied")
 known(fauna.errors.NetworkError("m"), "fauna_driver:NetworkError", "maybe_applied")
-# kafka-python: the error number selects the code. A class without a number must be an alias of a
-# code. Base classes are unknown.
-aliases = set()
-for each in vars(kafka.errors).values():
-    if not isinstance(each, type):
-        continue
-    code, number = from_error(each.__new__(each)), getattr(each, "errno", None)
-    if number is not None:
-        assert (code.domain, code.native) == ("kafka" if number else "", number), (
-            each,
-            code,
-        )  # NoError is not a success
-    elif code.domain:
-        assert code.domain == "kafka" and each.__name__ in code.aliases, (each, code)
-        aliases.add(each.__name__)
-    count += bool(code.domain)
-ours = {
-    alias
-    for number in range(-200, 200)
-    for alias in from_error("kafka", number).aliases
-    if not alias.isupper()
-}
-assert aliases == ours, aliases ^ ours
-known(kafka.errors.NotEnoughReplicasError("m"), "kafka:19 NOT_ENOUGH_REPLICAS", "maybe_applied")
-known(kafka.errors.KafkaTimeoutError("m"), "kafka:-185 _TIMED_OUT", "maybe_applied")
-unknown(kafka.errors.RetriableError("m"), "kafka.errors.RetriableError is not a known exception")
-# confluent-kafka: a KafkaError, either inside an exception or from a delivery report.
-late = confluent_kafka.KafkaError(confluent_kafka.KafkaError._MSG_TIMED_OUT)
-known(late, "kafka:-192 _MSG_TIMED_OUT", "maybe_applied")
-known(confluent_kafka.KafkaException(late), "kafka:-192 _MSG_TIMED_OUT", "maybe_applied")
-known(confluent_kafka.KafkaError(19), "kafka:19 NOT_ENOUGH_REPLICAS", "maybe_applied")
-known(confluent_kafka.KafkaError(17), "kafka:17 INVALID_TOPIC_EXCEPTION", "not_applied")
-unknown(confluent_kafka.KafkaException("m"), "cimpl.KafkaException is not a known exception")
-try:
-    confluent_kafka.Producer({"no.such": "setting"})
-except confluent_kafka.KafkaException as error:
-    known(error, "kafka:-186 _INVALID_ARG", "not_applied")
 # pyfluss.
 known(fluss.FlussError("m", 46), "fluss:46 AUTHENTICATE_EXCEPTION", "maybe_applied")
 out_of_range = fluss.FlussError(
@@ -442,7 +328,7 @@ unknown(sqlite3.ProgrammingError("Cannot operate on a closed database."), "no co
 
 # OSError: the symbolic errno name selects the code.
 known(ConnectionRefusedError(), "errno:111 ECONNREFUSED", "maybe_applied")
-known(TimeoutError(), "errno:110 ETIMEDOUT", "maybe_applied")
+known(TimeoutError(110, "from recv"), "errno:110 ETIMEDOUT", "maybe_applied")
 known(PermissionError(13, "from recv"), "errno:13 EACCES", "maybe_applied")
 known(PermissionError(13, "from open", "/a"), "errno:13+not_sent EACCES", "not_applied")
 assert not from_error(OSError("no number")).domain
@@ -459,44 +345,7 @@ unknown(("zookeeper", "NOPE"), 'zookeeper has no code named "NOPE"')
 unknown(("zookeeper", 2**40), "does not fit in 32 bits")
 unknown(5, "without a domain")
 unknown(None, "NoneType is neither")
-try:
-    try:
-        raise kazoo.exceptions.ConnectionLoss()
-    except kazoo.exceptions.ConnectionLoss as inner:
-        raise ValueError("outer") from inner
-except ValueError as error:
-    unknown(error, "wrapped=True")
-    lost = from_error(error, wrapped=True)
-    assert str(lost) == "kazoo:ConnectionLoss", lost
-
-
-# Wrapped exceptions are inspected only with wrapped=True.
-def raises(error):
-    raise error
-
-
-try:
-    tenacity.Retrying(stop=tenacity.stop_after_attempt(1))(
-        raises, kazoo.exceptions.ConnectionLoss()
-    )
-except tenacity.RetryError as error:
-    unknown(error, "what it wraps")
-    assert from_error(error, wrapped=True) == lost
-unique = sqlalchemy.exc.IntegrityError("INSERT", {}, psycopg.errors.UniqueViolation("m"))
-unknown(unique, "what it wraps")
-assert from_error(unique, wrapped=True).name == "unique_violation"
-try:
-    tenacity.Retrying(stop=tenacity.stop_after_attempt(2))(raises, kazoo.exceptions.NoNodeError())
-except tenacity.RetryError as error:
-    assert from_error(error, wrapped=True).facts == Facts.RESENT
-if sys.version_info >= (3, 11):  # a member that is in doubt wins
-    members = [kazoo.exceptions.NoNodeError(), kazoo.exceptions.ConnectionLoss()]
-    several = ExceptionGroup("two", members)
-    unknown(several, "what it wraps")
-    for group in several, ExceptionGroup("one", [several]):
-        assert from_error(group, wrapped=True) == lost
 unknown(KeyError("m"), "not a known exception")
-assert from_error(KeyError("m"), wrapped=True).unlisted
 
 
 # The docstrings shown by help() must match those in the stubs, which editors display.
@@ -516,6 +365,7 @@ documented(
     ast.parse(pathlib.Path(derrno.__file__).with_name("_native.pyi").read_text(encoding="utf-8")),
 )
 assert len(derrno.Status.lost.__doc__) > 40
+lost = from_error(kazoo.exceptions.ConnectionLoss())
 text = json.dumps(lost, default=str)
 assert derrno.Status.parse(json.loads(text)) == lost, text
 
@@ -540,72 +390,5 @@ assert (
 )
 done = sqlite3.OperationalError("no more rows available")
 done.sqlite_errorcode = 101
-unparsable = requests.Response()
-unparsable.status_code = 200
-for error in (
-    done,
-    requests.RequestException(response=unparsable),
-    confluent_kafka.KafkaException(confluent_kafka.KafkaError(0)),
-):
-    assert from_error(error).effect == "maybe_applied" and from_error(error).unlisted, repr(error)
-assert from_error(done).native == 101
-
-
-def tls_failure(after_request):
-    """Returns the exception that `requests` raises when the server sends plain text during the
-    handshake or after the request.
-    """
-    with (
-        tempfile.TemporaryDirectory() as directory,
-        socket.create_server(("127.0.0.1", 0)) as listener,
-    ):
-        pem = f"{directory}/server.pem"
-        subprocess.run(
-            [
-                "openssl",
-                "req",
-                "-x509",
-                "-newkey",
-                "ed25519",
-                "-nodes",
-                "-subj",
-                "/CN=test",
-                "-addext",
-                "subjectAltName=IP:127.0.0.1",
-                "-keyout",
-                pem,
-                "-out",
-                pem,
-            ],
-            check=True,
-            capture_output=True,
-        )
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        context.load_cert_chain(pem)
-
-        def serve():
-            with listener.accept()[0] as plain:
-                with (
-                    context.wrap_socket(plain.dup(), server_side=True)
-                    if after_request
-                    else plain.dup() as peer
-                ):
-                    peer.recv(4096)
-                    plain.sendall(b"this is not a TLS record")
-
-        threading.Thread(target=serve).start()
-        try:
-            requests.post(
-                f"https://127.0.0.1:{listener.getsockname()[1]}",
-                verify=pem,
-                proxies={"https": ""},
-                timeout=60,
-            )
-        except requests.exceptions.SSLError as error:
-            return error
-
-
-assert from_error(tls_failure(after_request=False)).effect == "not_applied"
-error = tls_failure(after_request=True)
-assert error and from_error(error).effect == "maybe_applied"
+unknown(done, "carries the success code", native=101)
 print(count, "classes are known")

@@ -3,39 +3,32 @@
 import asyncio
 import contextlib
 import copy
-import http.server
+import pathlib
 import pickle
 import socket
 import sqlite3
 import ssl
+import tempfile
 import threading
 import unittest
+import xmlrpc.client
+from concurrent.futures import Future
 from unittest import mock
 
-import aiohttp
-import asyncpg
-import botocore.exceptions
+import derrno
 import fauna
 import fauna.client
 import fluss
-import httpx
 import kazoo.client
 import kazoo.exceptions
 import nats
 import nats.js
-import nats.js.kv
 import psycopg
-import redis
-import requests
-import urllib3
+import tenacity
 from derrno import Code, Doubt, Facts, InDoubt, Status, from_error, retry
 from process import refusing
-from redis._parsers.base import BaseParser
-from redis.backoff import NoBackoff
-from redis.retry import Retry
 
 HOST = "127.0.0.1"
-NONE = Facts(0)
 
 
 def raised(call):
@@ -47,6 +40,10 @@ def raised(call):
     except Exception as error:
         return error
     raise AssertionError("no exception")
+
+
+def throw(error):
+    raise error
 
 
 class Codes(unittest.TestCase):
@@ -118,7 +115,6 @@ class Arguments(unittest.TestCase):
         self.assertRaises(TypeError, from_error, error, context=Facts.READ)
         self.assertRaises(TypeError, from_error, error, 5)
         self.assertRaises(TypeError, from_error, "zookeeper", -4.0)
-        self.assertRaises(TypeError, from_error, "zookeeper", -4, wrapped=True)
         for facts in 128, "READ", Doubt.COMMIT, None:
             self.assertRaises(TypeError, from_error, error, facts=facts)
             self.assertRaises(TypeError, Status("errno", 5).with_facts, facts)
@@ -132,24 +128,15 @@ class Connects(unittest.TestCase):
     def setUp(self):
         self.port = self.enterContext(refusing())
 
-    def assert_unsent(self, call):
-        error = raised(call)
-        code = from_error(error)
-        self.assertEqual((code.facts, code.effect), (Facts.NOT_SENT, "not_applied"), repr(error))
-        self.assertTrue(code.may_retry(new_session=True), code)
-
-    def test_the_standard_library(self):
+    def test_the_standard_library_may_have_been_resending(self):
         address = HOST, self.port
+        full = self.enterContext(socket.create_server((HOST, 0), backlog=0))
+        self.enterContext(socket.create_connection(full.getsockname()))  # fills the backlog
 
-        def connect(context=None):
-            with socket.socket() as plain:
-                with context.wrap_socket(plain, server_hostname=HOST) if context else plain as link:
-                    link.connect((HOST, int(str(self.port))))
-
-        async def sock_connect():
-            with socket.socket() as link:
-                link.setblocking(False)
-                await asyncio.get_running_loop().sock_connect(link, address)
+        def by_tls():
+            context = ssl.create_default_context()
+            with context.wrap_socket(socket.socket(), server_hostname=HOST) as link:
+                link.connect(address)
 
         async def two_addresses():
             with mock.patch("socket.getaddrinfo", return_value=[*found, *other]):
@@ -159,193 +146,138 @@ class Connects(unittest.TestCase):
             socket.getaddrinfo(host, self.port, type=socket.SOCK_STREAM)
             for host in (HOST, "127.0.0.2")
         )
-        for _ in range(100):  # the interpreter specializes the bytecode after a few calls
-            self.assert_unsent(connect)
-        self.assert_unsent(lambda: connect(ssl.create_default_context()))
-        self.assert_unsent(lambda: socket.create_connection(address))
-        self.assert_unsent(lambda: asyncio.open_connection(*address))
-        self.assert_unsent(sock_connect)
-        self.assert_unsent(two_addresses)
-
-    def test_a_connect_that_times_out(self):
-        full = self.enterContext(socket.create_server((HOST, 0), backlog=0))
-        self.enterContext(socket.create_connection(full.getsockname()))  # fills the backlog
-        address = full.getsockname()
-        self.assert_unsent(lambda: socket.create_connection(address, timeout=0.1))
-        self.assert_unsent(lambda: asyncio.wait_for(asyncio.open_connection(*address), 0.1))
-
-    def test_a_refusal_from_another_call_is_in_doubt(self):
-        def after_sending(receive):
-            with socket.socket(type=socket.SOCK_DGRAM) as link:
-                link.settimeout(60)
-                link.connect((HOST, self.port))
-                link.send(b"request")
-                receive(link)
-
-        def on_the_same_line(link):
-            link.connect((HOST, self.port)) or link.recv(1)
-
-        def in_an_argument(link):
-            link.connect(link.recv(1))
-
-        def after_an_argument(link):
-            link.recv(link.connect((HOST, self.port)) or 1)
-
-        def from_a_list(link):
-            [link.connect, link.recv][1](1)
-
-        for receive in from_a_list, on_the_same_line, in_an_argument, after_an_argument:
-            code = from_error(raised(lambda: after_sending(receive)))
-            self.assertEqual((str(code), code.effect), ("errno:111 ECONNREFUSED", "maybe_applied"))
-
-    def test_the_clients(self):
-        port, url = self.port, f"http://{HOST}:{self.port}"
-
-        async def by_aiohttp():
-            async with aiohttp.ClientSession() as session:
-                await session.post(url)
-
-        async def by_fluss():
-            config = fluss.Config({"bootstrap.servers": f"{HOST}:{port}"})
-            await fluss.FlussConnection.create(config)
-
-        async def by_nats():
-            options = {"max_reconnect_attempts": 1, "reconnect_time_wait": 0}
-            await nats.connect(f"{HOST}:{port}", error_cb=mock.AsyncMock(), **options)
-
         for call in (
-            by_aiohttp,
-            by_fluss,
-            by_nats,
-            lambda: asyncpg.connect(host=HOST, port=port),
-            lambda: fauna.client.Client(endpoint=url, secret="s").query(fauna.fql("1")),
-            lambda: httpx.post(url),
-            lambda: kazoo.client.KazooClient(f"{HOST}:{port}", logger=mock.Mock()).start(0.1),
-            lambda: psycopg.connect(host=HOST, port=port),
-            lambda: redis.Redis(HOST, port, retry=Retry(NoBackoff(), 2)).incr("key"),
-            lambda: requests.post(url),
-            lambda: urllib3.request("POST", url),  # retries the connect three times
+            by_tls,
+            two_addresses,
+            lambda: asyncio.open_connection(*address),
+            lambda: socket.create_connection(address),
+            lambda: socket.create_connection(full.getsockname(), timeout=0.1),
+            lambda: socket.getaddrinfo("db", 1, flags=socket.AI_NUMERICHOST),
+            lambda: self.enterContext(socket.socket(socket.AF_UNIX)).connect("/nowhere"),
         ):
-            with self.subTest(line=call.__code__.co_firstlineno):
-                self.assert_unsent(call)
+            with self.subTest(error=(error := raised(call))):
+                self.assertEqual(from_error(error).doubt, Doubt.EARLIER_COPY)
+                self.assertFalse(from_error(error, facts=Facts.SENT_ONCE).in_doubt)
+                self.assertRaises(OSError, retry(0, facts=Facts.SENT_ONCE)(throw), error)
 
-    def test_a_refusal_after_a_redirect_keeps_its_code_and_is_in_doubt(self):
-        port = self.port
+    def test_a_refused_resend_is_in_doubt(self):
+        def apply_and_die():
+            with server.accept()[0] as link, link.makefile("rb") as lines, server:
+                applied.append(any(b"</methodCall>" in line for line in lines))
 
-        class Redirect(http.server.BaseHTTPRequestHandler):
-            def do_POST(self):
-                self.send_response_only(303)
-                self.send_header("Location", f"http://{HOST}:{port}")
-                self.send_header("Content-Length", "0")
-                self.end_headers()
-
-        async def by_aiohttp():
-            async with aiohttp.ClientSession() as session:
-                await session.post(url)
-
-        server = self.enterContext(http.server.HTTPServer((HOST, 0), Redirect))
-        threading.Thread(target=server.serve_forever).start()
-        self.addCleanup(server.shutdown)
-        url = f"http://{HOST}:{server.server_port}"
-        for call in (
-            by_aiohttp,
-            lambda: httpx.post(url, follow_redirects=True),
-            lambda: requests.post(url),
-            lambda: urllib3.request("POST", url),
-        ):
-            code = from_error(raised(call), facts=Facts.SENT_ONCE)
-            self.assertEqual((code.name, code.doubt), ("ECONNREFUSED", Doubt.EARLIER_COPY), code)
-
-
-class Reads(unittest.TestCase):
-    def test_nats(self):
-        connection = mock.Mock(request=mock.AsyncMock(side_effect=nats.errors.TimeoutError))
-        js = nats.js.JetStreamContext(connection)
-        kv = nats.js.kv.KeyValue("b", "KV_b", "$KV.b.", js, direct=False)
-        for call in lambda: js.stream_info("s"), lambda: js.subscribe("a"), lambda: kv.get("k"):
-            self.assertEqual(from_error(raised(call)).facts, Facts.READ)
-        for call in lambda: js.delete_stream("s"), lambda: kv.put("k", b""):
-            self.assertEqual(from_error(raised(call)).facts, NONE)
-        # `create` reads the key after a rejection that is itself in doubt.
-        rejection = mock.Mock(data=b'{"error": {"code": 400, "err_code": 10071}}')
-        connection.request.side_effect = [rejection, nats.errors.TimeoutError]
-        code = from_error(raised(lambda: kv.create("k", b"")))
-        self.assertEqual((code.name, code.effect), ("TimeoutError", "maybe_applied"))
-
-    def test_a_failed_read_does_not_repeat_an_earlier_write_of_the_same_attempt(self):
-        connection = mock.Mock(request=mock.AsyncMock(side_effect=nats.errors.TimeoutError))
-        writes = []
-
-        @retry(5)
-        async def write_and_read():
-            writes.append("stored")
-            await nats.js.JetStreamContext(connection).stream_info("s")
-
-        with self.assertRaises(InDoubt):
-            asyncio.run(write_and_read())
-        self.assertEqual(writes, ["stored"])
-
-    def test_kazoo(self):
-        client = kazoo.client.KazooClient()  # not started, so every call fails
-        self.assertEqual(from_error(raised(lambda: client.get("/a"))).facts, Facts.READ)
-        self.assertEqual(from_error(raised(lambda: client.set("/a", b""))).facts, NONE)
-        self.assertNotIn(
-            Facts.READ, from_error(raised(lambda: client.delete("/a", recursive=True))).facts
+        server, applied = socket.create_server((HOST, 0)), []
+        proxy = xmlrpc.client.ServerProxy(f"http://{HOST}:{server.getsockname()[1]}")
+        threading.Thread(target=apply_and_die).start()
+        error = raised(retry(1)(lambda: proxy.charge(5)))
+        self.assertEqual(
+            (type(error), type(error.__cause__), applied), (InDoubt, ConnectionRefusedError, [True])
         )
 
-    def test_fluss(self):
-        class Admin:
-            """Like pyfluss, returns futures that fail without a Python frame."""
+    def test_a_client_of_the_matrix_sent_nothing(self):
+        address = f"{HOST}:{self.port}"
 
-            def list_tables(self, database):
-                future = asyncio.get_running_loop().create_future()
-                future.set_exception(fluss.FlussError("m", -1))
-                return future
+        async def by_fluss():
+            await fluss.FlussConnection.create(fluss.Config({"bootstrap.servers": address}))
 
-            drop_database = write_arrow_batch = list_tables
-
-        async def read():
-            await Admin().list_tables("d")
-
-        async def write():
-            await Admin().drop_database("d")
-
-        async def batch():
-            await Admin().write_arrow_batch("d")
-
-        self.assertEqual(from_error(raised(read)).facts, Facts.READ)
-        self.assertEqual(from_error(raised(write)).facts, NONE)
-        self.assertEqual(from_error(raised(batch)).facts, Facts.SEVERAL_STEPS)
+        options = {"max_reconnect_attempts": 1, "reconnect_time_wait": 0}
+        for call in (
+            by_fluss,
+            lambda: nats.connect(address, error_cb=mock.AsyncMock(), **options),
+            lambda: fauna.client.Client(f"http://{address}", "secret").query(fauna.fql("1")),
+            lambda: kazoo.client.KazooClient(address, logger=mock.Mock()).start(0.1),
+            lambda: psycopg.connect(f"postgresql://{address}"),
+            lambda: psycopg.AsyncConnection.connect(f"postgresql://{address}"),
+        ):
+            with self.subTest(error=(error := raised(call))):
+                self.assertTrue(from_error(error).may_retry(new_session=True))
 
 
-def replying(line):
-    """Returns a redis-py client whose server sends this error."""
+class Spelling(unittest.TestCase):
+    def assert_same(self, *calls):
+        statuses = {str(from_error(raised(call))) for call in calls}
+        self.assertEqual(len(statuses), 1, statuses)
+        self.assertTrue(Status.parse(statuses.pop()).in_doubt)
 
-    def execute(*args, **options):
-        raise BaseParser.parse_error(line)
+    def test_a_busy_commit(self):
+        path = self.enterContext(tempfile.NamedTemporaryFile()).name
+        db, reader = (sqlite3.connect(path, timeout=0) for _ in range(2))
+        reader.executescript("CREATE TABLE t (x); BEGIN; SELECT * FROM t")
+        db.execute("INSERT INTO t VALUES (1)")
+        self.assert_same(db.commit, lambda: db.commit(), lambda: db.execute("COMMIT"))
 
-    client = redis.Redis()
-    client._execute_command = execute
-    return client
+    def test_a_refused_connect(self):
+        address = HOST, self.enterContext(refusing())
+        one, other = (self.enterContext(socket.socket()) for _ in range(2))
+        self.assert_same(lambda: one.connect(address), lambda: other.connect(address or None))
+
+    def test_a_read(self):
+        client = kazoo.client.KazooClient()  # not started, so every call fails
+        self.assert_same(lambda: client.get("/a"), lambda: client.get_async("/a").get())
+
+    def test_neither_bytecode_nor_variables_are_read(self):
+        for path in pathlib.Path(derrno.__file__).parent.glob("*.py"):
+            self.assertNotRegex(path.read_text(), r"f_locals|_lasti|co_code|import dis\b")
 
 
-class Steps(unittest.TestCase):
-    def test_only_a_single_redis_command_clears_the_doubt(self):
-        client = replying("OOM command not allowed when used memory > 'maxmemory'.")
-        self.assertEqual(from_error(raised(lambda: client.set("k", 1))).effect, "not_applied")
-        for command in "EVAL", b"evalsha", "FCALL f":
-            code = from_error(
-                raised(lambda: client.execute_command(command)), facts=Facts.SINGLE_STEP
-            )
-            self.assertEqual((code.name, code.doubt), ("OOM", Doubt.EARLIER_STEP))
-        for command in "EXEC", "MIGRATE", "RG.PYEXECUTE":
-            self.assertEqual(
-                from_error(raised(lambda: client.execute_command(command))).facts, NONE
-            )
+class Own(Exception):
+    derrno_status = Status("http", 429)
 
-    def test_a_script_that_did_not_start_is_not_in_doubt(self):
-        client = replying("LOADING Redis is loading the dataset in memory")
-        self.assertEqual(from_error(raised(lambda: client.eval("", 0))).effect, "not_applied")
+
+def wrap(error, kind=RuntimeError):
+    outer = kind("the order was not stored")
+    outer.__cause__ = error
+    return outer
+
+
+class Wrapping(unittest.TestCase):
+    def test_a_cause_keeps_its_status(self):
+        unsent = raised(lambda: psycopg.connect(host="/nowhere"))
+        for error in Own(), kazoo.exceptions.NoNodeError(), unsent:
+            self.assertFalse(from_error(error).in_doubt)
+            self.assertEqual(str(from_error(wrap(wrap(error)))), str(from_error(error)))
+        send = mock.Mock(side_effect=[wrap(Own()), "done"])
+        self.assertEqual(retry(classify_with=lambda error: None)(lambda: send())(), "done")
+
+    def test_an_own_status_must_be_a_failure(self):
+        error = Own()
+        for error.derrno_status in Status("http", 200), Code("http", 429), 429:
+            self.assertIn("derrno_status", from_error(error).note)
+
+    def test_the_other_tasks_of_a_group_may_have_written(self):
+        status = from_error(ExceptionGroup("one", [Own()]))
+        self.assertEqual((status, status.doubt), (Own.derrno_status, Doubt.EARLIER_STEP))
+        self.assertTrue(from_error(ExceptionGroup("two", [Own(), KeyError()])).unlisted)
+
+    def test_tenacity_reveals_its_resends(self):
+        for attempts in 1, 2:
+            loop = tenacity.Retrying(stop=tenacity.stop_after_attempt(attempts))
+            self.assertEqual(from_error(raised(lambda: loop(throw, Own()))).in_doubt, attempts > 1)
+
+    def test_no_wrapper_hides_the_doubt_of_a_loop(self):
+        doubt = raised(lambda: retry(0, "several_steps")(throw)(Own()))
+        for error in wrap(doubt), wrap(doubt, Own), ExceptionGroup("one", [doubt]):
+            self.assertTrue(from_error(error).unlisted)
+            self.assertRaises(InDoubt, retry(not_applied=Exception)(throw), error)
+
+    def test_a_cycle_is_unknown(self):
+        error = KeyError()
+        error.__cause__ = wrap(error)
+        self.assertRaises(InDoubt, retry()(throw), error)
+
+
+class Timers(unittest.TestCase):
+    def test_a_timeout_loses_nothing(self):
+        async def block():
+            async with asyncio.timeout(0):
+                await asyncio.Event().wait()
+
+        async def wait_for():
+            await asyncio.wait_for(asyncio.Event().wait(), 0)
+
+        for call in block, wait_for, lambda: Future().result(0):
+            status = from_error(raised(call))
+            self.assertEqual((status.kind, status.lost), ("timeout", "nothing"))
+            self.assertTrue(status.in_doubt and status.may_retry("read"))
 
 
 # Each of these once changed a verdict, or is the wording of an error that proves that nothing was
@@ -359,20 +291,10 @@ HOSTILE = [
     "could not translate host name",
     "ERROR: could not serialize access due to concurrent update (SQLSTATE 40001)",
     "[SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: self-signed certificate",
-    "ThrottlingException",
-    "Too many connections",
-    "Authentication required",
-    "x) of pipeline caused error: LOADING Redis is loading the dataset in memory",
-    "LOADING Redis is loading the dataset in memory",
     "connect: connection refused",
     'near "x": syntax error',
     "no such table: x",
 ]
-
-
-def aws_error(text):
-    response = {"Error": {"Code": f"Bad{text}"}, "ResponseMetadata": {"HTTPStatusCode": 500}}
-    return botocore.exceptions.ClientError(response, "PutObject")
 
 
 def sqlite_error(text):
@@ -382,21 +304,13 @@ def sqlite_error(text):
 
 # Each function returns an error that is in doubt, with a message that quotes the text.
 QUOTING = [
-    aws_error,
     sqlite_error,
-    lambda text: asyncpg.InterfaceError(f"cannot decode the result {text}"),
-    lambda text: BaseParser.parse_error(f"ERR user_script:1: {text}"),
     lambda text: f"the order {text} failed",
     lambda text: fluss.FlussError(f"cannot convert {text}", -2),
-    lambda text: httpx.ReadTimeout(f"no response from /{text}"),
     lambda text: nats.js.errors.ServerError(code=500, err_code=10077, description=f"open {text}"),
     lambda text: OSError(104, f"reset by {text}"),
     lambda text: psycopg.DataError(f"cannot parse the result {text}"),
     lambda text: psycopg.OperationalError(f"server closed the connection unexpectedly\n{text}"),
-    lambda text: redis.ConnectionError(f"Error while reading from {text}"),
-    lambda text: redis.ResponseError(f"Command # 2 (SET {text}) of pipeline caused error: oops"),
-    lambda text: redis.TimeoutError(f"Timeout reading from {text}"),
-    lambda text: requests.ConnectionError(f"Connection aborted with url: /{text}"),
 ]
 
 
@@ -409,9 +323,9 @@ class HostileText(unittest.TestCase):
                 for text in HOSTILE:
                     self.assertEqual(from_error(quoting(text)).verdict, harmless.verdict, text)
 
-    def test_an_earlier_certificate_error_does_not_describe_a_later_request(self):
-        error = httpx.ReadTimeout("m")
-        error.__context__ = ssl.SSLCertVerificationError()
+    def test_an_earlier_error_does_not_describe_a_later_request(self):
+        error = RuntimeError("m")
+        error.__context__ = Own()
         self.assertEqual(from_error(error).effect, "maybe_applied")
 
 

@@ -286,6 +286,9 @@ class Usage(unittest.TestCase):
         retry(60, "unique")
         retry(None, "unique", dedup_window=math.inf)
 
+    def test_a_transaction_needs_psycopg(self):
+        self.assertRaisesRegex(TypeError, "psycopg", derrno.transaction, sqlite3.connect(""))
+
     def test_a_loop(self):
         send, seen = script(BUSY, LOST), []
         options = {"classify_with": classify, "sleep": lambda _: None}
@@ -351,7 +354,7 @@ class Usage(unittest.TestCase):
         path = self.enterContext(tempfile.NamedTemporaryFile()).name
         db, reader = (sqlite3.connect(path, timeout=0) for _ in range(2))
         db.execute("CREATE TABLE t (x)")
-        loop = retry(transaction=True, sleep=lambda seconds: reader.rollback())
+        options = {"transaction": True, "on_retry": lambda attempt: reader.rollback()}
 
         def without_rollback():
             db.execute("INSERT INTO t VALUES (1)")
@@ -362,9 +365,9 @@ class Usage(unittest.TestCase):
                 db.execute("INSERT INTO t VALUES (1)")
 
         reader.executescript("BEGIN; SELECT * FROM t")
-        self.assertRaises(InDoubt, loop(without_rollback))
+        self.assertRaises(InDoubt, retry(**options)(without_rollback))
         db.rollback()
-        loop(with_rollback)()
+        retry(facts=Facts.SINGLE_STEP, **options)(with_rollback)()
         self.assertEqual(db.execute("SELECT count(*) FROM t").fetchone(), (1,))
 
     def test_threads_share_a_loop_with_a_forked_child(self):

@@ -51,17 +51,17 @@ def show(what, code):
     print(f"{what} | {code} | {code.kind} | {code.effect}", flush=True)
 
 
-def show_error(what, error, **options):
-    """Prints an exception's class and classification. `options` are those of `from_error`."""
-    show(f"{what}: {type(error).__module__}.{type(error).__name__}", from_error(error, **options))
+def show_error(what, error):
+    """Prints an exception's class and classification."""
+    show(f"{what}: {type(error).__module__}.{type(error).__name__}", from_error(error))
 
 
-def raised(what, call, *arguments, wrapped=False, **options):
+def raised(what, call, *arguments, **options):
     """Makes a call that must fail, and prints its exception."""
     try:
         call(*arguments, **options)
     except Exception as error:
-        return show_error(what, error, wrapped=wrapped)
+        return show_error(what, error)
     raise AssertionError(f"{what}: no exception")
 
 
