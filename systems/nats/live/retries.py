@@ -19,6 +19,7 @@ from recipes import nats as recipes
 
 OUTAGE = 6  # seconds; longer than the client's request timeout
 MESSAGES = 20
+WINDOW = 120  # the default `duplicate_window`, in seconds
 
 
 async def disconnected():
@@ -40,7 +41,9 @@ async def disconnected():
     with relay.rejecting():
         await until("the client notices the outage", lambda: nc.is_reconnecting)
         plain = [verified(f"orders.plain.{n}") for n in range(MESSAGES)]
-        unique = [recipes.publish(js, f"orders.id.{n}", b"", str(n)) for n in range(MESSAGES)]
+        unique = [
+            recipes.publish(js, f"orders.id.{n}", b"", str(n), WINDOW) for n in range(MESSAGES)
+        ]
         results = asyncio.gather(*plain, *unique, return_exceptions=True)
         await asyncio.sleep(OUTAGE)
     for error in await results:
@@ -50,20 +53,6 @@ async def disconnected():
     for what, kind in ("verify", "plain"), ("message ID", "id"):
         copies = max(stored[f"orders.{kind}.{n}"] for n in range(MESSAGES))
         print(f"history | the client is disconnected, {what} | at most {copies} copy is stored")
-
-
-async def unusable_ids():
-    nc = await servers.connect()
-    js = nc.jetstream()
-    for message_id in "", "a\n", None:
-        with contextlib.suppress(recipes.InvalidId):
-            await recipes.publish(js, "orders.invalid", b"", message_id)
-            raise AssertionError(f"{message_id!r} was accepted")
-    await recipes.publish(js, "orders.removed", b"", "removed")
-    await derrno.retry(60, "idempotent")(js.purge_stream)("orders", subject="orders.removed")
-    with contextlib.suppress(derrno.InDoubt):  # it was stored, so it must not be reported as failed
-        await recipes.publish(js, "orders.removed", b"", "removed")
-    await nc.close()
 
 
 async def contended():
@@ -95,5 +84,4 @@ async def contended():
 servers.start(*sys.argv[1:], relay=lambda _, port: port)  # hides the other servers from clients
 servers.make("orders")
 asyncio.run(disconnected())
-asyncio.run(unusable_ids())
 asyncio.run(contended())

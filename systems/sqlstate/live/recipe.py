@@ -1,21 +1,33 @@
 """Runs the recipe in situations that a timer or a plain read gets wrong. Argument: a free port."""
 
 import concurrent.futures
+import contextlib
 import sys
 
 import derrno
 import psycopg
-from postgres import OWNER, Postgres
+from postgres import Postgres
 from process import ROOT, TIMEOUT, until
 from relay import Relay
 
 sys.path.append(str(ROOT / "examples"))
-from recipes.postgresql_orders import SCHEMA, Orders
+from recipes.postgresql_orders import SCHEMA, write_once
 
 server = Postgres(int(sys.argv[1]))
 link, relay, pool = server.link(), Relay(server.port), concurrent.futures.ThreadPoolExecutor()
-link.do(SCHEMA, "SET synchronous_commit = local")
-CONNINFO = f"host=127.0.0.1 port={relay.port} user={OWNER} dbname=postgres"
+link.do(
+    SCHEMA,
+    "CREATE TABLE orders (item bigint); CREATE TABLE totals AS SELECT 0 AS orders",
+    "CREATE USER writer; GRANT INSERT ON requests, orders TO writer; GRANT ALL ON totals TO writer",
+    "ALTER USER writer SET default_transaction_isolation = serializable",
+    "SET synchronous_commit = local",
+)
+CONNINFO = f"host=127.0.0.1 port={relay.port} user=writer dbname=postgres"
+
+
+def insert(item):
+    sql = f"INSERT INTO orders VALUES ({item}); UPDATE totals SET orders = orders + 1"
+    write_once(CONNINFO, str(item), lambda db: db.execute(sql), TIMEOUT)
 
 
 def waiting(event, query=""):
@@ -50,7 +62,7 @@ def show(what, write, item):
 
 
 remove_standby()
-write = pool.submit(Orders(CONNINFO).insert_and_count, "a", 1)
+write = pool.submit(insert, 1)
 waiting("SyncRep", "COMMIT")
 relay.cut()
 waiting("transactionid")
@@ -59,21 +71,20 @@ set_standby("")
 show("the standby returns", write, 1)
 
 remove_standby()
-write = pool.submit(Orders(CONNINFO).insert, "b", 2)
-link.do(f"SELECT pg_terminate_backend({waiting('SyncRep', 'WITH claim')}, {TIMEOUT * 1000})")
-waiting("SyncRep", "ON CONFLICT")
-print(f"terminated while the standby is away: {stored(2)} visible, and the verification waits")
+write = pool.submit(insert, 2)
+link.do(f"SELECT pg_terminate_backend({waiting('SyncRep', 'COMMIT')}, {TIMEOUT * 1000})")
+waiting("SyncRep", "COMMIT")
+print(f"terminated while the standby is away: {stored(2)} visible, and the resend waits")
 set_standby("")
 show("the standby returns", write, 2)
 
-orders = Orders(CONNINFO)
 link.do("BEGIN", "LOCK orders IN SHARE MODE")
-write = pool.submit(orders.insert, "c", 3)
+write = pool.submit(insert, 3)
 blocker, link = link, server.link()
 link.do(f"SELECT pg_cancel_backend({waiting('relation')})")
 show("cancelled", write, 3)
 blocker.do("ROLLBACK")
-show("a late copy", pool.submit(orders.insert, "c", 3), 3)
+show("the same ID after a failure", pool.submit(insert, 3), 3)
 
 
 def conflict(write, *arguments):
@@ -93,37 +104,33 @@ def retry_one_statement():
                 db.execute("UPDATE totals SET orders = orders + 1")
 
 
-show("a conflict in a whole transaction", conflict(orders.insert_and_count, "d", 4), 4)
+show("a conflict in a whole transaction", conflict(insert, 4), 4)
 show("a conflict in one statement of a transaction", conflict(retry_one_statement), 5)
 print("transactions counted:", link.value("SELECT orders FROM totals"))
 
-for write, item in (orders.insert, 6), (orders.insert_and_count, 7):
-    write(f"twice {item}", item)
-    show("a second call with the same ID", pool.submit(write, f"twice {item}", item), item)
+
+def misuse(item, *statements, begin=False):
+    """psycopg's own block returns normally from several of these, without having committed."""
+    for attempt in derrno.retry(TIMEOUT, transaction=True, new_session=True):
+        with attempt, contextlib.closing(psycopg.connect(CONNINFO)) as db:
+            if begin:
+                db.execute("SELECT 1")
+            with derrno.transaction(db):
+                db.execute(f"INSERT INTO orders VALUES ({item})")
+                for statement in statements:
+                    if isinstance(statement, Exception):
+                        raise statement
+                    with contextlib.suppress(psycopg.OperationalError, psycopg.DataError):
+                        db.execute(statement)
 
 
-def without_key(item, marker):
-    """Runs a transaction that has no request ID, and loses the response to one statement."""
-    commits = []
-
-    def classify(error):
-        code = derrno.from_error(error)
-        return code if commits else code.with_facts(derrno.Facts.BEFORE_COMMIT)
-
-    @derrno.retry(30, transaction=True, new_session=True, classify_with=classify)
-    def transaction():
-        with psycopg.connect(CONNINFO) as db:
-            db.execute(f"INSERT INTO orders VALUES ({item})")
-            commits.append(item)
-
-    relay.lose_once("response", marker)
-    transaction()
-
-
-show("no key, disconnected before COMMIT", pool.submit(without_key, 8, b"INSERT"), 8)
-write = pool.submit(without_key, 9, b"COMMIT")
-until("the commit arrives", lambda: stored(9) != "0")
-show("no key, disconnected during COMMIT", write, 9)
+TERMINATE = "SELECT pg_terminate_backend(pg_backend_pid())"
+show("the block catches an error", pool.submit(misuse, 11, "SELECT 1 / 0"), 11)
+show("the block catches a disconnect", pool.submit(misuse, 12, TERMINATE), 12)
+show("the block commits", pool.submit(misuse, 13, "COMMIT"), 13)
+show("the block commits and fails", pool.submit(misuse, 14, "COMMIT; SELECT missing"), 14)
+show("another call in the block times out", pool.submit(misuse, 15, TimeoutError()), 15)
+show("a transaction is already open", pool.submit(misuse, 16, begin=True), 16)
 
 
 def overrun(item):

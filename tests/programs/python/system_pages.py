@@ -21,6 +21,7 @@ import threading
 from types import SimpleNamespace
 from unittest.mock import AsyncMock, Mock
 
+import derrno
 from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing
 
 EXAMPLE = re.compile(
@@ -36,15 +37,16 @@ def losing(error):
     def lose_response(client, method):
         original = getattr(client, method)
 
+        def deliver(result):
+            if vars(client).pop(method, None):  # another call may have been first
+                raise error
+            return result
+
         def call(*args, **kwargs):
-            vars(client).pop(method, None)  # another thread may have been first
-            original(*args, **kwargs)
-            raise error
+            return deliver(original(*args, **kwargs))
 
         async def call_async(*args, **kwargs):
-            delattr(client, method)
-            await original(*args, **kwargs)
-            raise error
+            return deliver(await original(*args, **kwargs))
 
         setattr(client, method, call_async if inspect.iscoroutinefunction(original) else call)
 
@@ -73,8 +75,12 @@ async def nats(directory):
 
     port = free_port()
     servers.PORTS[port] = None
-    servers.server(directory, port).up()
+    users = """no_auth_user: admin
+        authorization {users: [{user: admin, password: x},
+            {user: producer, password: x, permissions: {publish: "orders.>"}}]}"""
+    servers.server(directory, port, settings=users).up()
     connection = await servers.connect()
+    producer = await servers.connect(user="producer", password="x")
 
     tls_port, key, certificate = free_port(), f"{directory}/key.pem", f"{directory}/certificate.pem"
     subprocess.run(
@@ -112,23 +118,39 @@ async def nats(directory):
 
     yield {
         "nc": connection,
+        "js": connection.jetstream(timeout=TIMEOUT),
+        "producer": producer.jetstream(timeout=TIMEOUT),
         "url": f"nats://127.0.0.1:{port}",
         "tls_url": f"tls://127.0.0.1:{tls_port}",
         "lose_response": losing(TimeoutError),
     }
     await connection.close()
+    await producer.close()
 
 
 async def zookeeper(directory):
     from ensemble import Ensemble
     from kazoo.client import KazooClient
-    from kazoo.exceptions import ConnectionLoss
+    from kazoo.exceptions import ConnectionLoss, NodeExistsError
 
     client = KazooClient(
         Ensemble(directory, [free_port() for _ in range(3)]).names, timeout=TIMEOUT
     )
     client.start(TIMEOUT)
-    yield {"zk": client, "lose_response": losing(ConnectionLoss)}
+    yield (names := {"zk": client, "lose_response": losing(ConnectionLoss)})
+
+    def create_and_update(path, data):
+        """A watcher updates the new node, and the response is lost."""
+        del client.create
+        client.set(client.create(path, data), b"updated")
+        raise ConnectionLoss
+
+    client.create = create_and_update
+    names["create"](client, "/jobs", "watched", b"new")
+    client.create = Mock(side_effect=[ConnectionLoss, NodeExistsError])
+    with contextlib.suppress(derrno.InDoubt):
+        names["claim"](client, "/jobs/watched", b"new")
+        raise AssertionError("the creator of a changed node cannot be known")
     client.stop()
 
 
@@ -169,15 +191,14 @@ async def fauna(directory):
         return {"error": {"code": code, "message": code} | details}
 
     responses = [
+        (503, error("time_out")),
+        (400, error("document_id_exists")),
         (400, error("abort", abort="sold out")),
         (400, error("constraint_failure", constraint_failures=[{"paths": [], "message": "stock"}])),
         (400, error("invalid_query")),
         (429, error("limit_exceeded")),
         (200, {"data": "1001"}),
         (503, error("time_out")),
-        (503, error("time_out")),
-        (400, error("document_id_exists")),
-        (200, {"data": True}),
     ]
 
     class Handler(http.server.BaseHTTPRequestHandler):
