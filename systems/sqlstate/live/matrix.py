@@ -19,6 +19,19 @@ CREATE FUNCTION fault() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN {action}; R
 CREATE CONSTRAINT TRIGGER fault AFTER INSERT ON orders INITIALLY DEFERRED
 FOR EACH ROW WHEN (NEW.item::text = '{key}') EXECUTE FUNCTION fault();
 """
+# The next session that writes stays read-only, even if the client has yet to open it.
+DEMOTE = """
+CREATE SEQUENCE demoted;
+CREATE FUNCTION fault() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    PERFORM setval('demoted', pg_backend_pid()) FROM demoted WHERE NOT is_called;
+    IF pg_backend_pid() = (SELECT last_value FROM demoted) THEN
+        SET transaction_read_only = on;
+        INSERT INTO orders VALUES (NEW.*);
+    END IF;
+    RETURN NEW;
+END $$;
+CREATE TRIGGER fault BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION fault();
+"""
 CHECK_VIOLATION, SERIALIZATION_FAILURE, READ_ONLY = "23514", "40001", "25006"
 
 
@@ -82,6 +95,5 @@ class Servers(Backend):
         return error_field(code)
 
     def demote(self, cell):
-        action = "SET default_transaction_read_only = on"
-        self.sql(AT_COMMIT.format(action=action, key=cell.key), cell)
+        self.sql(DEMOTE, cell)
         return error_field(READ_ONLY)

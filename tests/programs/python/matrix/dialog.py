@@ -1,0 +1,47 @@
+"""The client's side of the protocol in tests/suites/matrix/README.md."""
+
+import asyncio
+import contextlib
+import inspect
+import pathlib
+import sys
+
+import derrno
+
+sys.path.append(str(pathlib.Path(__file__).parents[4] / "examples"))
+
+
+def serve(client):
+    """Calls the client's methods, which may be async: `open(address, name, seconds)`, `close()`,
+    `lock()`, and one for each write, which receives the key and any options for `derrno.retry`.
+    """
+
+    async def call(method, *arguments, **options):
+        result = getattr(client, method)(*arguments, **options)
+        if inspect.isawaitable(result):
+            await result
+
+    async def answer(command, *words):
+        try:
+            if command == "write":
+                options = {"facts": derrno.Facts.RESENT} if "resent" in words else {}
+                await call(*words[:2], **options)
+                return "done"
+            if command == "open":
+                await call("open", *words[:2], int(words[2]) / 1000)
+            elif command == "close":
+                with contextlib.suppress(Exception):
+                    await call("close")
+            else:
+                await call(command)
+            return "ok"
+        except derrno.InDoubt as error:
+            return f"doubt {str(error)!r}"
+        except Exception as error:
+            return f"{'failed' if command == 'write' else 'error'} {error!r}"
+
+    async def main():
+        while line := await asyncio.to_thread(sys.stdin.readline):
+            print(await answer(*line.split()), flush=True)
+
+    asyncio.run(main())
