@@ -21,11 +21,6 @@ pub(crate) fn files(all: &[Definition]) -> Vec<(&'static str, String)> {
         ("docs/DOMAINS.md", "domains", domains(all)),
         ("docs/DOMAINS.md", "notes", notes(all)),
         ("docs/EVIDENCE.md", "evidence", evidence(all)),
-        (
-            "docs/PYTHON.md",
-            "kazoo",
-            format!("```py\n{}```\n", read("examples/kazoo_retry.py")),
-        ),
         ("docs/TAXONOMY.md", "kinds", kinds()),
         ("tests/README.md", "live", live(all)),
     ] {
