@@ -46,7 +46,7 @@ class Program:
         self.start()
 
     def start(self):
-        self.errors, self.answers = tempfile.TemporaryFile("a+b", buffering=0), queue.Queue()
+        self.errors, self.answers = tempfile.TemporaryFile(buffering=0), queue.Queue()
         pipes = dict(stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self.errors, bufsize=0)
         started = _STARTER.submit(process.child, self.command, env=self.environment, **pipes)
         self.process = started.result()
@@ -65,7 +65,8 @@ class Program:
     def take_errors(self):
         self.errors.seek(0)
         text = self.errors.read()[-SHOWN_ERRORS:].decode(errors="replace")
-        self.errors.truncate(0)
+        self.errors.seek(0)
+        self.errors.truncate()
         return text
 
 

@@ -270,10 +270,8 @@ def before_commit(cell):
 def leader_change(cell):
     if cell.backend.demote:
         marker = cell.backend.demote(cell)
-        for _ in "before", "after":
-            cell.begin()
-            cell.finish(plain_too=True)
-            cell.new_key()
+        cell.begin()
+        cell.finish(plain_too=True)
         await_error(cell, marker)
         return
     cell.election.wait()  # no deadline starts until every client is connected

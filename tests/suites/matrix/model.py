@@ -111,8 +111,8 @@ class Backend:
         """
         raise NotImplementedError
 
-    # A system without elections defines `demote(cell)` instead. It makes the connection that writes
-    # `cell.key` read-only afterwards, and returns bytes that identify the resulting error.
+    # A system without elections defines `demote(cell)` instead. It makes the next connection that
+    # writes read-only, and returns bytes that identify the resulting error.
     demote = None
 
     def close_idle(self, cell):
