@@ -216,6 +216,7 @@
 #define DERRNO_ERRNO_ERREMOTE 1031
 #define DERRNO_ERRNO_ESHLIBVERS 1032
 #define DERRNO_ERRNO_NO_RESPONSE 1100
+#define DERRNO_ERRNO_CALLER_TIMEOUT 1101
 #define DERRNO_ERRNO_WSASYSNOTREADY 10091
 #define DERRNO_ERRNO_WSAVERNOTSUPPORTED 10092
 #define DERRNO_ERRNO_WSANOTINITIALISED 10093
@@ -291,7 +292,7 @@
 
 // Returns the verdict for a number in the errno domain, using an inline lookup.
 static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
-    static const derrno_verdict dense[109] = {
+    static const derrno_verdict dense[110] = {
         0x00000000u, 0x0007a709u, 0x0107660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu,
         0x00079604u, 0x00079602u, 0x00079805u, 0x0007560bu, 0x0007621fu, 0x0007a221u, 0x0007a709u,
         0x00079805u, 0x00079602u, 0x00075210u, 0x0107660cu, 0x00079607u, 0x0007660bu, 0x00079602u,
@@ -307,7 +308,7 @@ static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
         0x00079602u, 0x0007211eu, 0x0007a822u, 0x00079720u, 0x00079805u, 0x00079602u, 0x0007a604u,
         0x00079602u, 0x0007a607u, 0x00079707u, 0x00079707u, 0x0007a707u, 0x00079707u, 0x00079707u,
         0x00075210u, 0x0007a70du, 0x0032621au, 0x0032621au, 0x0032641bu, 0x0032641bu, 0x0032641bu,
-        0x0007a221u, 0x0007560cu, 0x0032641cu, 0x8000a801u,
+        0x0007a221u, 0x0007560cu, 0x0032641cu, 0x0032641cu, 0x8000a801u,
     };
     static const uint64_t sparse[256] = {
         0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000f20007a822u, 0xffffffffffffffffu,
@@ -323,7 +324,7 @@ static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
         0x0000010600579825u, 0xffffffffffffffffu, 0x000007d200079708u, 0xffffffffffffffffu,
         0x000007ee00079708u, 0xffffffffffffffffu, 0x000056000007560bu, 0x0000080a0032641bu,
         0x0000561c00079602u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000004140007650fu, 0xffffffffffffffffu, 0x000000d80032641cu, 0xffffffffffffffffu,
+        0x000004140007650fu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0x00004eea0032641bu, 0x000000f40007a720u, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0x000007dc00079709u, 0xffffffffffffffffu, 0x000007f80007560bu,
         0xffffffffffffffffu, 0x0000560a00079602u, 0xffffffffffffffffu, 0x0000562600079602u,
@@ -352,7 +353,7 @@ static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
         0x0000560400079720u, 0x0000080e00079607u, 0x0000562000079602u, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000041800079707u, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0x000000dc0032641du, 0x00004eee0007181eu, 0x000000f800079707u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007e00007a822u,
+        0xffffffffffffffffu, 0x0000089a0006621du, 0xffffffffffffffffu, 0x000007e00007a822u,
         0x000055f20007560bu, 0xffffffffffffffffu, 0x000007fc0007a221u, 0x0000560e00079825u,
         0xffffffffffffffffu, 0x0000562a00079602u, 0xffffffffffffffffu, 0x0000040600079607u,
         0xffffffffffffffffu, 0x0000042200072810u, 0xffffffffffffffffu, 0xffffffffffffffffu,
@@ -376,7 +377,7 @@ static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
         0xffffffffffffffffu, 0x0000041200075815u, 0xffffffffffffffffu, 0xffffffffffffffffu,
     };
     static const struct derrno_index_ table = {
-        dense, sparse, 0, -1, 0x37070613u, 108, 24, 0};
+        dense, sparse, 0, -1, 0x37070613u, 109, 24, 0};
     return derrno_sparse_(&table, native);
 }
 

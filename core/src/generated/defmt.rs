@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 433, 560, 585, 627, 882, 935, 988, 1026, 1101, 1122, 1222, 1271, 1305, 1330, 1434, 1743, 1764, 1784, 1865, 1901, 2109, 2404, 2404, 2404, 2404, 2722, 2827, 2893, 2936, 2958, 2984, 3213, 3289, 3394, 3426, 3490, 3499, 3573, 3573, 3573, 3807, 3822, 3822, 3838];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 433, 560, 585, 627, 882, 935, 988, 1026, 1101, 1122, 1222, 1271, 1305, 1330, 1434, 1744, 1765, 1785, 1866, 1902, 2110, 2405, 2405, 2405, 2405, 2723, 2828, 2894, 2937, 2959, 2985, 3214, 3290, 3395, 3427, 3491, 3500, 3574, 3574, 3574, 3808, 3823, 3823, 3839];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -1710,6 +1710,7 @@ errno:1030 ERPCMISMATCH|\
 errno:1031 ERREMOTE|\
 errno:1032 ESHLIBVERS|\
 errno:1100 NO_RESPONSE|\
+errno:1101 CALLER_TIMEOUT|\
 errno:10091 WSASYSNOTREADY|\
 errno:10092 WSAVERNOTSUPPORTED|\
 errno:10093 WSANOTINITIALISED|\
