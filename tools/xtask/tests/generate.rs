@@ -196,3 +196,35 @@ fn a_new_row_changes_few_lines_of_the_combined_table() {
     let new = after.lines().filter(|line| !old.contains(line)).count();
     assert!((1..=MAX_NEW_LINES).contains(&new), "{new} lines changed");
 }
+
+#[test]
+fn every_package_follows_the_repository_url() {
+    use xtask::repository::{moved_to, url};
+
+    let files = moved_to("https://example.net/owner/name");
+    for path in [
+        "bindings/go/go.mod",
+        "bindings/go/nats/nats.go",
+        "bindings/java/pom.xml",
+        "bindings/python/pyproject.toml",
+        "bindings/rust/Cargo.toml",
+        "docs/GO.md",
+    ] {
+        let has_moved = |file: &(String, String)| file.0 == path && file.1.contains("/owner/name");
+        assert!(
+            files.iter().any(has_moved),
+            "{path} has another URL than Cargo.toml"
+        );
+    }
+    for bad in [
+        "",
+        "example.net/a",
+        "https://example.net/a/",
+        "https://example.net/a.git",
+        "https://example.net:1/a",
+    ] {
+        let mut problems = xtask::source::Problems::default();
+        url(&format!("\nrepository = {bad:?}"), &mut problems);
+        assert!(problems.to_string().starts_with("Cargo.toml:2: "), "{bad}");
+    }
+}
