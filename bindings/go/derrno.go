@@ -1,15 +1,16 @@
 // Package derrno reports what an error means, whether the failed write may have been applied, and
-// whether it is safe to retry. Start with [FromError] and [Request].
+// whether it is safe to retry. Start with [FromError], [MayRetry] and [Request].
 //
-// It knows the errors of net, syscall, context and database/sql. For a client's errors, also
-// import derrno/nats, derrno/zookeeper, derrno/etcd or derrno/dqlite for its side effect.
+// It knows the errors of net, syscall and context. For a client's errors, also import the
+// subpackage nats, zookeeper or dqlite for its side effect. For your own, see [WithKind].
 package derrno
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 
-	"derrno/internal/table"
+	"example.com/derrno/bindings/go/internal/table"
 )
 
 // A Verdict classifies an error. It has the same bits as in Rust and C, and zero means success.
@@ -81,28 +82,33 @@ func (v Verdict) withDoubt(doubt Doubt) Verdict {
 // given must receive all facts at once, so that the cautious one wins if two contradict.
 func (v Verdict) given(facts Facts) Verdict {
 	// The first four facts have the bit of the reason that they clear, and the next two add one.
-	cleared := Doubt(facts & (SentOnce | SingleStep | Unreplicated | BeforeCommit))
-	added := Doubt(facts & (Resent | SeveralSteps) / Resent)
+	cleared := Doubt(facts & (FactSentOnce | FactSingleStep | FactUnreplicated | FactBeforeCommit))
+	added := Doubt(facts & (FactResent | FactSeveralSteps) / FactResent)
 	switch {
 	case v.Effect() == EffectNone || v.Effect() == EffectApplied:
 		return v
-	case facts&Read != 0:
+	case facts&FactRead != 0:
 		return v.withDoubt(0)
-	case facts >= Read<<1: // a fact of a later release
+	case facts >= FactRead<<1: // a fact of a later release
 		return v.withDoubt(DoubtUnknown)
-	case facts&NotSent != 0:
+	case facts&FactNotSent != 0:
 		return v.withDoubt(added)
 	}
 	return v.withDoubt(v.Doubt()&^cleared | added)
 }
 
-// Error lets errors.Is find a kind in an error from [Wrap] or [Request].
-func (k Kind) Error() string { return k.String() }
+// losing returns the verdict with at least this resource lost.
+func (v Verdict) losing(lost Lost) Verdict {
+	if v.Lost().Includes(lost) {
+		return v
+	}
+	return v&^lostMask | Verdict(lost)<<lostShift
+}
 
 // A Code identifies an error. Codes can be compared with ==. dqlite reports most failures with
 // SQLite's numbers, so "database is locked" is Code{DomainSQLite, 5}.
 type Code struct {
-	Domain Domain // 0 for a nil or unrecognized error
+	Domain Domain // 0 for nil, a KindError and an unrecognized error
 	Native int32  // the system's own number
 }
 
@@ -130,17 +136,17 @@ func newStatus(v Verdict, table Domain, native int32, context uint16) Status {
 	return Status{v, Code{domain, native}, table, context}
 }
 
-// Message says what happened and what to do. It is empty for a nil error.
+// Message says what happened and what to do. It is empty for nil and for a [KindError].
 func (s Status) Message() string {
 	if _, row := lookup(s.table, s.Native, s.context); row != nil {
 		return row.Message
-	} else if s.Verdict == 0 {
+	} else if !s.Unlisted() {
 		return ""
 	}
 	return string(stopUnlisted)
 }
 
-// String returns the code, such as "zookeeper:-101 NONODE", or else "ok" or "unknown".
+// String returns the code, such as "zookeeper:-101 NONODE", or else the kind.
 func (s Status) String() string {
 	if s.table == 0 {
 		return s.Kind().String()
@@ -154,4 +160,39 @@ func (s Status) String() string {
 	default:
 		return fmt.Sprintf("%v:%d%s %s", s.table, s.Native, context, row.Name)
 	}
+}
+
+// MarshalJSON returns an object with the name of each field's value. It is meant for logs, and
+// cannot be unmarshaled into a Verdict.
+func (v Verdict) MarshalJSON() ([]byte, error) { return v.marshal("", "") }
+
+// MarshalJSON is like [Verdict.MarshalJSON], and adds the code and the message if there are any.
+func (s Status) MarshalJSON() ([]byte, error) {
+	if s.table == 0 {
+		return s.marshal("", s.Message())
+	}
+	return s.marshal(s.String(), s.Message())
+}
+
+// UnmarshalJSON always fails. Otherwise the status would silently remain zero, which is a success.
+func (s *Status) UnmarshalJSON([]byte) error {
+	return fmt.Errorf("derrno: cannot unmarshal a %T; use a struct with the fields you need", *s)
+}
+
+func (v Verdict) marshal(code, message string) ([]byte, error) {
+	return json.Marshal(struct {
+		Code     string   `json:"code,omitempty"`
+		Kind     Kind     `json:"kind"`
+		Advice   Advice   `json:"advice"`
+		Effect   Effect   `json:"effect"`
+		Doubt    Doubt    `json:"doubt,omitempty"`
+		Lost     Lost     `json:"lost"`
+		Severity Severity `json:"severity"`
+		Origin   Origin   `json:"origin"`
+		Unlisted bool     `json:"unlisted,omitempty"`
+		Message  string   `json:"message,omitempty"`
+	}{
+		code, v.Kind(), v.Advice(), v.Effect(), v.Doubt(), v.Lost(), v.Severity(), v.Origin(),
+		v.Unlisted(), message,
+	})
 }

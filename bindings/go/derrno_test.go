@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"database/sql/driver"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -15,17 +16,18 @@ import (
 	"testing"
 	"time"
 
-	_ "derrno/dqlite"
-	_ "derrno/etcd"
-	"derrno/internal/table"
-	_ "derrno/nats"
-	_ "derrno/zookeeper"
+	_ "example.com/derrno/bindings/go/dqlite"
+	"example.com/derrno/bindings/go/internal/table"
+	_ "example.com/derrno/bindings/go/nats"
+	_ "example.com/derrno/bindings/go/zookeeper"
 )
 
 var (
 	timeout  = errors.New("nats: timeout")
 	rejected = errors.New("zk: node already exists")
 	refused  = &net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.ECONNREFUSED)}
+	unsent   = WithFacts(refused, FactSentOnce)
+	mine     = errors.New("orders: failed")
 )
 
 type cycle struct{}
@@ -55,29 +57,40 @@ func TestFromError(t *testing.T) {
 		doubt Doubt
 	}{
 		{nil, "ok", 0},
-		{Wrap(nil), "ok", 0},
-		{refused, "errno:111@1 ECONNREFUSED", 0},
-		{dialCanceled, "errno:125@1 ECANCELED", 0},
-		{dialTimeout, "errno:110@1 ETIMEDOUT", 0},
+		{WithKind(WithFacts(nil, FactRead), KindBusy), "ok", 0},
+		{refused, "errno:111@1 ECONNREFUSED", DoubtEarlierCopy},
+		{unsent, "errno:111@1 ECONNREFUSED", 0},
+		{dialCanceled, "errno:125@1 ECANCELED", DoubtEarlierCopy},
+		{dialTimeout, "errno:110@1 ETIMEDOUT", DoubtEarlierCopy},
 		{syscall.ECONNREFUSED, "errno:111 ECONNREFUSED", DoubtUnknown},
 		{syscall.Errno(0), "errno:0 OK", DoubtUnknown},
 		{&url.Error{Err: refused}, "errno:111@1 ECONNREFUSED", DoubtEarlierCopy},
 		{&url.Error{Err: &url.Error{Err: refused}}, "errno:111@1 ECONNREFUSED", DoubtUnknown},
 		{&net.OpError{Op: "read", Err: syscall.EBADF}, "errno:9 EBADF", DoubtUnknown},
 		{&os.PathError{Op: "sync", Err: syscall.ENOSPC}, "errno:28@3 ENOSPC", DoubtUnknown},
-		{&net.DNSError{IsNotFound: true}, "gai:-2 EAI_NONAME", 0},
-		{&net.DNSError{IsTimeout: true}, "gai:-3 EAI_AGAIN", 0},
+		{&net.DNSError{IsNotFound: true}, "gai:-2 EAI_NONAME", DoubtEarlierCopy},
+		{&net.DNSError{IsTimeout: true}, "gai:-3 EAI_AGAIN", DoubtEarlierCopy},
 		{net.ErrClosed, "errno:107 ENOTCONN", DoubtUnknown},
 		{io.EOF, "errno:1100 NO_RESPONSE", DoubtUnknown},
 		{context.Canceled, "errno:125 ECANCELED", DoubtUnknown},
-		{context.DeadlineExceeded, "errno:110 ETIMEDOUT", DoubtUnknown},
+		{context.DeadlineExceeded, "errno:1101 CALLER_TIMEOUT", DoubtUnknown},
+		{os.ErrDeadlineExceeded, "errno:110 ETIMEDOUT", DoubtUnknown},
 		{driver.ErrBadConn, "errno:1100 NO_RESPONSE", DoubtUnknown},
 		{sql.ErrConnDone, "errno:107 ENOTCONN", DoubtUnknown},
 		{errors.New("invalid arguments"), "zookeeper:-8 BADARGUMENTS", DoubtUnknown},
 		{fmt.Errorf("%v: %w", rejected, timeout), "nats:26 NATS_TIMEOUT", DoubtUnknown},
+		{fmt.Errorf("%w; undo: %w", mine, rejected), "zookeeper:-110 NODEEXISTS", DoubtUnknown},
+		{fmt.Errorf("%w: %w", rejected, mine), "zookeeper:-110 NODEEXISTS", DoubtUnknown},
+		{fmt.Errorf("%w: %w", once(OpWrite, mine), rejected), "zookeeper:-110 NODEEXISTS", DoubtUnknown},
+		{WithKind(mine, KindThrottled), "throttled", 0},
+		{WithKind(mine, KindOK), "unknown", DoubtUnknown},
+		{WithKind(mine, 200), "unknown", DoubtUnknown},
+		{WithKind(WithKind(mine, KindTimeout), KindBusy), "busy", DoubtUnknown},
+		{WithKind(WithFacts(mine, FactResent), KindBusy), "busy", DoubtEarlierCopy},
+		{WithKind(once(OpWrite, mine), KindBusy), "busy", DoubtUnknown},
 		{list{timeout, nil, rejected}, "zookeeper:-110 NODEEXISTS", DoubtUnknown},
-		{Wrap(timeout, NotSent), "nats:26 NATS_TIMEOUT", 0},
-		{Wrap(Wrap(rejected, Resent), SentOnce), "zookeeper:-110 NODEEXISTS", DoubtEarlierCopy},
+		{WithFacts(timeout, FactNotSent), "nats:26 NATS_TIMEOUT", 0},
+		{WithFacts(WithFacts(rejected, FactResent), FactSentOnce), "zookeeper:-110 NODEEXISTS", DoubtEarlierCopy},
 	} {
 		if s := FromError(c.err); s.String() != c.code || s.Doubt() != c.doubt {
 			t.Errorf("case %d: got %v (%v), want %s (%v)", i, s, s.Doubt(), c.code, c.doubt)
@@ -88,100 +101,101 @@ func TestFromError(t *testing.T) {
 func TestUnknownErrorsAreInDoubtAndNotRetried(t *testing.T) {
 	for i, err := range []error{
 		(*net.OpError)(nil), (*userText)(nil), fmt.Errorf("%w", (*os.PathError)(nil)),
-		cycle{}, list{}, errors.New(""), userText(rejected.Error()), KindOK,
+		cycle{}, list{}, errors.New(""), userText(rejected.Error()), fmt.Errorf("%w: %w", mine, mine),
 		fmt.Errorf("key %v", rejected), fmt.Errorf("%v, then %v", rejected, timeout),
 		errors.Join(refused, errors.New("other")),
 	} {
-		r := after(OpIdempotent, err)
-		if !FromError(err).Unlisted() || !InDoubt(err) || !InDoubt(r.Err()) || r.Pending() {
+		if !FromError(err).Unlisted() || !InDoubt(err) || MayRetry(err, OpIdempotent) {
 			t.Errorf("case %d: got %v", i, FromError(err))
 		}
 	}
 }
 
-// after returns a request whose attempts had these results, as far as they were made.
-func after(op Operation, results ...error) *Request {
-	var result error
-	r := &Request{Operation: op, Send: func() error { return result }}
-	for _, result = range results {
-		r.Attempt()
+// once returns the outcome of a request that is cancelled during an attempt with this result.
+func once(op Operation, result error) error {
+	ctx, cancel := context.WithCancel(context.Background())
+	return Request{Operation: op, Send: func(context.Context) error { cancel(); return result }}.Do(ctx)
+}
+
+var samples = []error{
+	timeout, rejected, refused, unsent, driver.ErrBadConn, WithFacts(timeout, FactRead), mine,
+	errors.New("zk: version conflict"), errors.New("nats: message was already acknowledged"),
+	WithKind(mine, KindThrottled), context.DeadlineExceeded,
+}
+
+func TestWrappingKeepsTheVerdict(t *testing.T) {
+	for _, err := range samples {
+		s := FromError(err)
+		for _, wrapped := range []error{
+			fmt.Errorf("key: %w", err), fmt.Errorf("%w: %w", mine, err), errors.Join(err, nil),
+			fmt.Errorf("key: %w: %w", userText("label"), fmt.Errorf("%w: %w", mine, err)),
+		} {
+			if FromError(wrapped) != s {
+				t.Errorf("%q is %v", wrapped, FromError(wrapped).Verdict)
+			}
+		}
+		own := FromError(WithKind(err, KindUnavailable))
+		if !s.Unlisted() && (own.InDoubt() != InDoubt(err) || own.Lost() != s.Lost()) {
+			t.Errorf("WithKind hides something about %q: %v", err, own.Verdict)
+		}
 	}
-	return r
 }
 
 func TestAJoinIsExactlyAsSafeAsAllOfItsMembers(t *testing.T) {
-	errs := []error{
-		timeout, rejected, refused, driver.ErrBadConn, Wrap(timeout, Read), errors.New("other"),
-		errors.New("zk: version conflict"), errors.New("nats: message was already acknowledged"),
-	}
-	for _, a := range errs {
-		for _, b := range errs {
-			both := errors.Join(a, b)
-			if InDoubt(both) != (InDoubt(a) || InDoubt(b)) ||
-				FromError(both).Lost() != max(FromError(a).Lost(), FromError(b).Lost()) ||
-				!errors.Is(Wrap(both), FromError(b).Kind()) || errors.Is(Wrap(both), KindCorrupt) {
+	for _, a := range samples {
+		for _, b := range samples {
+			both, inDoubt := errors.Join(a, b), InDoubt(a) || InDoubt(b)
+			if InDoubt(both) != inDoubt || InDoubt(fmt.Errorf("%w; undo: %w", a, b)) != inDoubt ||
+				FromError(both).Lost() != max(FromError(a).Lost(), FromError(b).Lost()) {
 				t.Errorf("%q is %v", both, FromError(both).Verdict)
 			}
-			for op := Operation(0); op <= OpWrite; op++ {
-				if after(op, both).Pending() != (after(op, a).Pending() && after(op, b).Pending()) {
-					t.Errorf("%q with operation %d", both, op)
+			for op := range OpWrite + 1 {
+				if MayRetry(both, op) != (MayRetry(a, op) && MayRetry(b, op)) || MayRetry(nil, op) {
+					t.Errorf("%q with the operation %v", both, op)
 				}
 			}
 		}
 	}
 }
 
-func TestMisuseNeitherResendsNorLosesDoubt(t *testing.T) {
-	inner := after(OpUnique, Wrap(refused, Resent), Wrap(rejected, NotSent)).Err()
-	panicked := Request{Send: func() error { panic("after sending") }}
-	func() {
-		defer func() { recover() }()
-		panicked.Attempt()
-	}()
-	late := after(OpUnique, timeout)
-	late.doubtSince = late.doubtSince.Add(-time.Minute)
-	late.Send = func() error { return nil }
-	for name, err := range map[string]error{
-		"a loop that ignores Pending":       after(OpWrite, timeout, nil).Err(),
-		"an outer loop":                     after(OpWrite, Wrap(inner, SentOnce), nil).Err(),
-		"a recovered panic":                 panicked.Attempt(),
-		"a resumed request never attempted": (&Request{Operation: OpUnique, Facts: Resent}).Err(),
-		"a reused request":                  after(OpWrite, nil, nil).Err(),
-		"a loop that outlasts the window":   late.Attempt(),
-		"a lost session without the option": after(OpIdempotent, driver.ErrBadConn, nil).Err(),
-	} {
-		if !InDoubt(err) {
-			t.Errorf("%s: got %v", name, err)
+func TestAnOuterLoopKeepsTheDoubtOfAnInnerOne(t *testing.T) {
+	if MayRetry(once(OpUnique, refused), OpWrite, FactSentOnce) {
+		t.Error("a fact about one attempt cleared the doubt of a request")
+	}
+}
+
+func TestJSON(t *testing.T) {
+	type names struct {
+		Kind      Kind
+		Facts     Facts
+		Operation Operation
+		Doubt     Doubt
+	}
+	const want = `{"Kind":"busy","Facts":"sent_once|read","Operation":"unique","Doubt":"none"}`
+	var got names
+	value := names{KindBusy, FactSentOnce | FactRead, OpUnique, 0}
+	text, _ := json.Marshal(value)
+	if string(text) != want || json.Unmarshal(text, &got) != nil || got != value {
+		t.Error(string(text), got)
+	}
+	for _, text := range []string{`{"Kind":"bsy"}`, `{"Facts":"read|"}`} {
+		if json.Unmarshal([]byte(text), &got) == nil {
+			t.Error("accepted", text)
 		}
 	}
-}
-
-func TestInvalidRequestsFailWithoutSending(t *testing.T) {
-	send := func() error { return nil }
-	for i, r := range []Request{
-		{}, {Send: send, Operation: OpRead | OpWrite}, {Send: send, DedupWindow: time.Hour},
-		{Send: send, Operation: OpUnique, DedupWindow: -1},
-	} {
-		if r.Err() == nil || r.Attempt() == nil || InDoubt(r.Err()) || r.Pending() {
-			t.Errorf("case %d: got %v", i, r.Err())
-		}
+	var fields map[string]string
+	s := FromError(timeout)
+	text, _ = json.Marshal(s)
+	json.Unmarshal(text, &fields)
+	if fields["code"] != s.String() || fields["message"] == "" || json.Unmarshal(text, &s) == nil {
+		t.Error(string(text))
 	}
 }
 
-func TestRequestFactsApplyToEachAttempt(t *testing.T) {
-	r := Request{Facts: SentOnce, Send: func() error { return &url.Error{Err: refused} }}
-	if InDoubt(r.Attempt()) || !r.Pending() {
-		t.Error(r.Err())
-	}
-}
-
-func TestACopyOfAStartedRequestDoesNotSend(t *testing.T) {
-	sent := 0
-	original := Request{Send: func() error { sent++; return refused }}
-	original.Attempt()
-	copied := original
-	if !InDoubt(copied.Attempt()) || copied.Pending() || sent != 1 || !original.Pending() {
-		t.Error(sent, copied.Err())
+func TestClassifyingDoesNotAllocate(t *testing.T) {
+	err := fmt.Errorf("publishing: %w", timeout)
+	if n := testing.AllocsPerRun(100, func() { FromError(err); MayRetry(err, OpWrite) }); n != 0 {
+		t.Error(n, "allocations")
 	}
 }
 

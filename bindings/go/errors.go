@@ -1,36 +1,29 @@
 package derrno
 
 import (
+	"errors"
+	"fmt"
+	"io"
 	"io/fs"
 	"net"
 	"net/url"
 	"reflect"
-	"slices"
+	"strings"
 
-	"derrno/internal/table"
+	"example.com/derrno/bindings/go/internal/table"
 )
 
 // FromError classifies err, given any facts about the call. Only nil is a success. An unrecognized
 // error, including a nil pointer in an error interface, is unlisted and in doubt.
 //
-// Wrappers are removed, and their text is ignored. For joined errors, the result is the member that
-// is least fit to retry, with the doubt of all members and the largest lost resource.
+// Wrappers are removed, including the sentinel in fmt.Errorf("%w: %w", ErrMine, err). For joined
+// errors, the result is the member that is least fit to retry, with the doubt of all members and
+// the largest lost resource.
 func FromError(err error, facts ...Facts) Status {
 	if err == nil {
 		return Status{}
 	}
-	all := causes(err, call{facts: union(facts)})
-	worst := slices.MaxFunc(all, func(a, b Status) int { return a.rank() - b.rank() })
-	for _, s := range all {
-		if s.Verdict != worst.Verdict {
-			lost := worst.Verdict & lostMask
-			if s.Lost().Includes(worst.Lost()) {
-				lost = s.Verdict & lostMask
-			}
-			worst.Verdict = worst.withDoubt(worst.risk()|s.risk())&^lostMask | lost
-		}
-	}
-	return worst
+	return combine(call{facts: union(facts)}.causes(make([]Status, 0, usualCauses), err))
 }
 
 // InDoubt reports whether the write that failed with err may have been applied, fully or in part.
@@ -39,26 +32,59 @@ func InDoubt(err error, facts ...Facts) bool {
 	return err != nil && FromError(err, facts...).risk() != 0
 }
 
-// Wrap returns an error that wraps err, carries the facts, and matches its [Kind] in errors.Is.
-// It returns nil if err is nil.
-func Wrap(err error, facts ...Facts) error {
+// MayRetry reports whether [Request.Do] would make another attempt if the first failed with err.
+// It is false for nil, an unrecognized error and a contradictory operation.
+//
+// It sees one error at a time. If you retry an error that is [InDoubt], the request stays in doubt
+// until an attempt succeeds, whatever the later errors say.
+func MayRetry(err error, op Operation, facts ...Facts) bool {
+	if err == nil || !op.isValid() {
+		return false
+	}
+	h := history{op: op}
+	h.failed(err, union(facts))
+	return h.step == send || h.step == resume
+}
+
+// WithFacts returns an error that wraps err and carries the facts, or nil if err is nil.
+func WithFacts(err error, facts Facts) error {
 	if err == nil {
 		return nil
 	}
-	return &wrapped{err, union(facts)}
+	return &withFacts{err, facts}
 }
 
-type wrapped struct {
+type withFacts struct {
 	error
 	facts Facts
 }
 
-func (w *wrapped) Unwrap() error { return w.error }
+func (w *withFacts) Unwrap() error { return w.error }
 
-func (w *wrapped) Is(target error) bool {
-	kind, ok := target.(Kind)
-	return ok && slices.ContainsFunc(causes(w, call{}), func(s Status) bool { return s.Kind() == kind })
+// A KindError is an error that classifies itself. It gets the default verdict of its kind, and no
+// code. If it wraps an error that derrno recognizes, it keeps that error's doubt and lost resource.
+// KindOK, and a number that is no kind, count as KindUnknown.
+type KindError interface {
+	error
+	ErrorKind() Kind
 }
+
+// WithKind returns a [KindError] that wraps err, or nil if err is nil. Most kinds mean that nothing
+// was written. Use KindTimeout, KindConnectionLost or KindUnknown if something may have been.
+func WithKind(err error, kind Kind) error {
+	if err == nil {
+		return nil
+	}
+	return &withKind{err, kind}
+}
+
+type withKind struct {
+	error
+	kind Kind
+}
+
+func (w *withKind) Unwrap() error   { return w.error }
+func (w *withKind) ErrorKind() Kind { return w.kind }
 
 func union(facts []Facts) (all Facts) {
 	for _, each := range facts {
@@ -67,40 +93,60 @@ func union(facts []Facts) (all Facts) {
 	return all
 }
 
-// causes returns a status for each innermost error. There is at least one, and none is a success.
-func causes(err error, c call) (all []Status) {
+func combine(causes []Status) Status {
+	worst := causes[0]
+	for _, s := range causes[1:] {
+		if s.rank() > worst.rank() {
+			worst, s = s, worst
+		}
+		if s.Verdict != worst.Verdict {
+			worst.Verdict = worst.withDoubt(worst.risk() | s.risk()).losing(s.Lost())
+		}
+	}
+	return worst
+}
+
+const (
+	usualCauses = 2 // more than these are allocated on the heap
+	maxDepth    = 1000
+)
+
+// A call collects what the wrappers around an error reveal.
+type call struct {
+	facts   Facts
+	doubt   Doubt   // added by the wrappers
+	own     Verdict // of the outermost KindError, or zero
+	context uint16  // of an errno
+	depth   uint16
+
+	isTransaction bool // the attempt is a whole transaction
+}
+
+// causes appends a status for each innermost error. There is at least one, and none is a success.
+func (c call) causes(buffer []Status, err error) (all []Status) {
 	defer func() {
 		if recover() != nil { // a nil pointer, a cycle, or a client whose types have changed
 			all = []Status{{Verdict: unknown.given(c.facts)}}
 		}
 	}()
-	return c.walk(err)
+	return c.walk(buffer, err)
 }
 
-const maxDepth = 1000
-
-// A call collects what the wrappers around an error reveal.
-type call struct {
-	facts   Facts
-	settled bool   // the errors below add no doubt
-	doubt   Doubt  // added by the wrappers
-	context uint16 // of an errno
-	depth   int
-
-	isTransaction bool // the attempt is a whole transaction
-}
-
-func (c call) walk(err error) (all []Status) {
+func (c call) walk(all []Status, err error) []Status {
 	if c.depth++; c.depth > maxDepth {
 		panic("the error wraps itself")
 	}
+	first := len(all)
 	switch e := err.(type) {
-	case *wrapped:
+	case *withFacts:
 		c.facts |= e.facts
 	case *requestError: // the request knows about all attempts, so its outcome overrides the last
-		all = call{depth: c.depth}.walk(e.last)
-		for i := range all {
-			all[i].Verdict = all[i].withDoubt(c.doubt | e.doubt).given(c.facts)
+		if e.doubt != 0 {
+			c.doubt = DoubtUnknown // a fact about one attempt must not clear it
+		}
+		all = call{depth: c.depth, own: c.own}.walk(all, e.last)
+		for i := first; i < len(all); i++ {
+			all[i].Verdict = c.withFacts(all[i].withDoubt(c.doubt))
 		}
 		return all
 	case *url.Error: // net/http follows redirects, and resends some requests
@@ -109,27 +155,85 @@ func (c call) walk(err error) (all []Status) {
 			c.doubt |= DoubtUnknown // may be context.Cause, which is often another request's error
 		}
 	case *net.DNSError:
-		return []Status{c.status(err)}
+		c.doubt |= DoubtEarlierCopy // as for a dial
+		return append(all, c.status(err))
 	case *net.OpError:
 		c.during(e.Op)
 	case *fs.PathError:
 		c.during(e.Op)
+	case KindError:
+		c.classifyAs(e.ErrorKind())
 	}
-	for _, member := range members(err) {
-		if member != nil {
-			all = append(all, c.walk(member)...)
+	switch e := err.(type) {
+	case interface{ WrappedErrors() []error }: // an older convention; Unwrap returns only one
+		all = append(all, c.walkMembers(err, e.WrappedErrors())...)
+	case interface{ Unwrap() []error }:
+		all = append(all, c.walkMembers(err, e.Unwrap())...)
+	case interface{ Unwrap() error }:
+		if inner := e.Unwrap(); inner != nil {
+			return c.walk(all, inner)
 		}
 	}
-	if all == nil {
-		return []Status{c.status(err)}
+	if len(all) == first {
+		return append(all, c.status(err))
 	}
 	return all
 }
 
+var errorfType = reflect.TypeOf(fmt.Errorf("%w%w", io.EOF, io.EOF))
+
+// walkMembers lets the recognized operands of a fmt.Errorf decide its kind. An unrecognized one is
+// usually a label, but could be a second failure. It therefore adds its doubt, unless it is a bare
+// error in the form "label: cause", which is how Go says that one error caused the other.
+func (c call) walkMembers(parent error, members []error) (all []Status) {
+	var doubt Doubt
+	var label Status
+	for i, member := range members {
+		if member == nil {
+			continue
+		}
+		causes := c.walk(nil, member)
+		if len(causes) > 1 || !causes[0].isUnrecognized() || reflect.TypeOf(parent) != errorfType {
+			all = append(all, causes...)
+			continue
+		}
+		label = causes[0]
+		if wraps(member) || i+1 == len(members) ||
+			!strings.HasSuffix(parent.Error(), member.Error()+": "+members[i+1].Error()) {
+			doubt |= label.risk()
+		}
+	}
+	if all == nil && label.isUnrecognized() {
+		all = append(all, label)
+	}
+	for i := 0; i < len(all) && doubt != 0; i++ {
+		all[i].Verdict = all[i].withDoubt(all[i].risk() | doubt)
+	}
+	return all
+}
+
+func wraps(err error) bool {
+	_, isJoin := err.(interface{ Unwrap() []error })
+	return isJoin || errors.Unwrap(err) != nil
+}
+
+func (s Status) isUnrecognized() bool { return s.table == 0 && s.Unlisted() }
+
+func (c *call) classifyAs(kind Kind) {
+	if kind == KindOK || int(kind) >= len(kindVerdicts) {
+		kind = KindUnknown
+	}
+	v := kindVerdicts[kind]
+	if c.own == 0 {
+		c.own = v
+	}
+	c.own, c.doubt = c.own.losing(v.Lost()), c.doubt|v.risk()
+}
+
 func (c *call) during(operation string) {
 	switch operation {
-	case "dial":
-		c.context, c.settled = contextConnect, true
+	case "dial": // a client such as sql.DB may be dialing in order to resend
+		c.context, c.doubt = contextConnect, c.doubt|DoubtEarlierCopy
 	case "sync":
 		c.context = contextFsync
 	case "close":
@@ -139,50 +243,35 @@ func (c *call) during(operation string) {
 	}
 }
 
-func members(err error) []error {
-	switch e := err.(type) {
-	case interface{ WrappedErrors() []error }: // an older convention; Unwrap returns only one
-		return e.WrappedErrors()
-	case interface{ Unwrap() []error }:
-		return e.Unwrap()
-	case interface{ Unwrap() error }:
-		return []error{e.Unwrap()}
-	}
-	return nil
-}
-
 func (c call) status(err error) Status {
-	value := reflect.Indirect(reflect.ValueOf(err))
-	t := value.Type()
-	m := recognize(table.Error{
-		Err: err, Package: t.PkgPath(), Type: t.Name(), Text: err.Error(), Value: value,
-	})
-	if Domain(m.Domain) == DomainErrno {
-		m.Context = c.context
+	m := table.Recognize(err, table.TypeOf(err))
+	isDial := c.context == contextConnect
+	if m.Domain == table.DomainErrno {
+		if m.Context = c.context; isDial && m.Native == callerTimeout {
+			m.Native = eTimedOut
+		}
 	}
 	v, _ := lookup(Domain(m.Domain), m.Native, m.Context)
 	if v.Kind() == KindOK {
 		v = unknown &^ table.UnlistedBit // an error is never a success
 	}
-	if added := c.doubt | Doubt(m.Doubt); c.settled || m.Unsent {
+	if added := c.doubt | Doubt(m.Doubt); isDial || m.Unsent || c.own != 0 && m.Domain == 0 {
 		v = v.withDoubt(added)
 	} else if added != 0 {
 		v = v.withDoubt(v.risk() | added)
 	}
-	if c.isTransaction && c.facts&BeforeCommit != 0 { // only a commit can apply the attempt
-		v = v.withDoubt(0)
-	}
 	if m.EndsSession {
-		v = v&^lostMask | Verdict(LostSession)<<lostShift
+		v = v.losing(LostSession)
 	}
-	return newStatus(v.given(c.facts), Domain(m.Domain), m.Native, m.Context)
+	if c.own != 0 {
+		v, m = c.own.withDoubt(v.risk()).losing(v.Lost()), table.Match{}
+	}
+	return newStatus(c.withFacts(v), Domain(m.Domain), m.Native, m.Context)
 }
 
-func recognize(e table.Error) table.Match {
-	for _, read := range table.Readers {
-		if m := read(e); m.Domain != 0 {
-			return m
-		}
+func (c call) withFacts(v Verdict) Verdict {
+	if c.isTransaction && c.facts&FactBeforeCommit != 0 { // only a commit can apply the attempt
+		v = v.withDoubt(0)
 	}
-	return table.Match{}
+	return v.given(c.facts)
 }

@@ -1,12 +1,14 @@
 package derrno_test
 
 import (
+	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
 
-	"derrno"
-	_ "derrno/zookeeper"
+	derrno "example.com/derrno/bindings/go"
+	_ "example.com/derrno/bindings/go/zookeeper"
 )
 
 // These stand in for go-zookeeper's errors.
@@ -21,10 +23,25 @@ func ExampleFromError() {
 	// Output: zookeeper:-4 CONNECTIONLOSS maybe_applied
 }
 
-func ExampleWrap() {
-	err := derrno.Wrap(errNodeExists)
-	fmt.Println(errors.Is(err, derrno.KindAlreadyExists), errors.Is(err, errNodeExists))
-	// Output: true true
+func ExampleMayRetry() {
+	for _, op := range []derrno.Operation{derrno.OpWrite, derrno.OpRead | derrno.OpNewSession} {
+		fmt.Println(op, derrno.MayRetry(errConnectionClosed, op))
+	}
+	// Output:
+	// write false
+	// read|new_session true
+}
+
+func ExampleWithKind() {
+	errQueueFull := derrno.WithKind(errors.New("the queue is full"), derrno.KindThrottled)
+	fmt.Println(derrno.FromError(fmt.Errorf("adding a job: %w", errQueueFull)).Verdict)
+	// Output: throttled (advice: backoff, effect: not_applied)
+}
+
+func ExampleVerdict_MarshalJSON() {
+	text, _ := json.Marshal(derrno.FromError(context.DeadlineExceeded).Verdict)
+	fmt.Println(string(text))
+	// Output: {"kind":"timeout","advice":"backoff","effect":"maybe_applied","doubt":"unknown","lost":"nothing","severity":"warning","origin":"application"}
 }
 
 func ExampleClassify() {
@@ -35,16 +52,15 @@ func ExampleClassify() {
 // The second attempt is rejected, but the first one may be the reason.
 func ExampleRequest() {
 	exists := false
-	request := derrno.Request{Operation: derrno.OpUnique, Send: func() error {
+	send := func(context.Context) error {
 		if exists {
 			return errNodeExists
 		}
 		exists = true
 		return errConnectionClosed
-	}}
-	for n := 1; request.Attempt() != nil && request.Pending() && n < 5; n++ {
-		time.Sleep(time.Millisecond << n)
 	}
-	fmt.Println(derrno.InDoubt(request.Err()), request.Err())
+	request := derrno.Request{Operation: derrno.OpUnique, Timeout: time.Minute, Send: send}
+	err := request.Do(context.Background())
+	fmt.Println(derrno.InDoubt(err), err)
 	// Output: true zk: node already exists (in doubt; the error is not retryable)
 }

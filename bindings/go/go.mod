@@ -1,3 +1,3 @@
-module derrno
+module example.com/derrno/bindings/go
 
-go 1.21
+go 1.23

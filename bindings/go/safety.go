@@ -7,9 +7,8 @@ import "slices"
 type step uint8
 
 const (
-	send step = iota
-	sending
-	resume // make the same call again, to continue an attempt that is still running
+	send   step = iota
+	resume      // make the same call again, to continue an attempt that is still running
 	verify
 	stopped
 	done
@@ -19,121 +18,169 @@ type stopReason string
 
 const (
 	stopNotRetryable  stopReason = "the error is not retryable"
-	stopUnlisted      stopReason = "the error is unknown; is its derrno package imported?"
+	stopUnlisted      stopReason = "derrno does not recognize the error"
 	stopNotIdempotent stopReason = "a retry could apply the request twice"
 	stopSessionLost   stopReason = "a lost session is retried only with OpNewSession"
 	stopConflict      stopReason = "a conflict is retried only with OpTransaction or OpRereads"
 	stopInvalid       stopReason = "the request is invalid"
 	stopDedupWindow   stopReason = "half of the deduplication window has passed"
+	stopDeadline      stopReason = "no time is left before the deadline"
+	stopCancelled     stopReason = "the request was cancelled"
+	stopBudget        stopReason = "the retry budget is exhausted"
 )
 
 type history struct {
-	step     step
-	doubt    Doubt      // why some attempt may have been applied
-	obstacle stopReason // why no further attempt may be made, regardless of doubt
+	op        Operation
+	canVerify bool
+	step      step
+	doubt     Doubt      // why some attempt may have been applied
+	obstacle  stopReason // why no further attempt may be made, regardless of doubt
 
 	// An earlier call with the same key can have caused a rejection, and Verify has not answered.
 	keyWasRejected bool
+	wasVerified    bool // since the latest attempt
+}
+
+const options = OpTransaction | OpRereads | OpNewSession
+
+func (op Operation) isValid() bool {
+	base := op &^ options
+	return base&(base-1) == 0 && (base != OpUnique || op&OpRereads == 0) &&
+		(base != OpSeveralSteps || op&(OpTransaction|OpRereads) == 0)
 }
 
 // mistake returns what is wrong with the request's fields, or "" if they are valid.
 func (r *Request) mistake() string {
 	op, facts := r.Operation, r.Facts
-	switch base := op &^ (OpTransaction | OpRereads | OpNewSession); {
+	switch base := op &^ options; {
 	case r.Send == nil:
 		return "Send is nil"
-	case base&(base-1) != 0,
-		base == OpUnique && op&OpRereads != 0,
-		base == OpSeveralSteps && op&(OpTransaction|OpRereads) != 0:
+	case !op.isValid():
 		return "the flags in Operation contradict each other"
 	case r.Verify != nil && (base == OpRead || base == OpSeveralSteps):
 		return "Verify cannot be used with OpRead or OpSeveralSteps"
-	case facts&NotSent != 0,
-		facts&Read != 0 && base != OpRead,
-		facts&SeveralSteps != 0 && base != OpSeveralSteps,
-		facts&BeforeCommit != 0 && op&(OpTransaction|OpNewSession) != 0:
+	case facts&FactNotSent != 0,
+		facts&FactRead != 0 && base != OpRead,
+		facts&FactSeveralSteps != 0 && base != OpSeveralSteps,
+		facts&FactBeforeCommit != 0 && op&(OpTransaction|OpNewSession) != 0:
 		return "Facts cannot be true of every attempt of this Operation"
-	case r.DedupWindow < 0, r.DedupWindow != 0 && base != OpUnique:
-		return "DedupWindow must be positive, and requires OpUnique"
+	case min(r.Timeout, r.AttemptTimeout, r.DedupWindow) < 0:
+		return "Timeout, AttemptTimeout and DedupWindow must not be negative"
+	case r.DedupWindow != 0 && base != OpUnique:
+		return "DedupWindow requires OpUnique"
 	}
 	return ""
 }
 
-// failed records an attempt. Each member of a joined error can add doubt or forbid a retry.
-func (r *Request) failed(causes []Status) {
-	isOneCall := len(causes) == 1 && r.Operation&(OpSeveralSteps|OpTransaction|OpRereads) == 0
-	switch s := causes[0]; {
-	case !isOneCall || s.Unlisted():
-	case s.Advice() == AdviceContinue:
-		r.step = resume
-		return
-	case s.Advice() == AdviceNone && s.Effect() == EffectApplied && r.Verify == nil:
-		r.step = done // the server dropped a duplicate
-		return
+func (r *Request) start() history {
+	h := history{op: r.Operation, canVerify: r.Verify != nil}
+	if r.mistake() != "" {
+		h.stop(stopInvalid)
+	} else if r.Facts&FactResent != 0 && h.op&(OpIdempotent|OpUnique) != 0 {
+		h.doubt = DoubtEarlierCopy // even if this call never sends anything
 	}
-	for _, s := range causes {
-		if r.Operation&OpRead == 0 {
-			r.doubt |= s.risk()
-		}
-		if r.Operation&OpUnique != 0 && r.Verify != nil && s.mayBeOwnWrite() {
-			r.keyWasRejected = true
-		}
-		if r.obstacle == "" {
-			r.obstacle = s.obstacle(r.Operation)
-		}
-	}
-	if r.Operation&OpSeveralSteps != 0 {
-		r.doubt |= DoubtEarlierStep
-	}
-	r.decide()
+	return h
 }
 
-func (r *Request) verified(answer Verification, failure Verdict) {
-	if failure.losesSession(r.Operation) {
-		r.obstacle = stopSessionLost
+func (h *history) isPending() bool { return h.step != stopped && h.step != done }
+
+// failed records an attempt, and returns its verdict. Each member of a joined error can add doubt
+// or forbid a retry.
+func (h *history) failed(err error, facts Facts) Verdict {
+	c := call{facts: facts, isTransaction: h.op&OpTransaction != 0}
+	causes := c.causes(make([]Status, 0, usualCauses), err)
+	v := combine(causes).Verdict
+	h.wasVerified = false
+	switch isOneCall := len(causes) == 1 && h.op&(OpSeveralSteps|OpTransaction|OpRereads) == 0; {
+	case !isOneCall || v.Unlisted():
+	case v.Advice() == AdviceContinue:
+		h.step = resume
+		return v
+	case v.Advice() == AdviceNone && v.Effect() == EffectApplied && !h.canVerify:
+		h.step = done // the server dropped a duplicate
+		return v
+	}
+	for _, s := range causes {
+		if h.op&OpRead == 0 {
+			h.doubt |= s.risk()
+		}
+		if h.op&OpUnique != 0 && h.canVerify && s.mayBeOwnWrite() {
+			h.keyWasRejected = true
+		}
+		if h.obstacle == "" {
+			h.obstacle = s.obstacle(h.op)
+		}
+	}
+	if h.op&OpSeveralSteps != 0 {
+		h.doubt |= DoubtEarlierStep
+	}
+	h.decide()
+	return v
+}
+
+func (h *history) verified(answer Verification, failure Verdict) {
+	h.wasVerified = true
+	if failure.losesSession(h.op) {
+		h.obstacle = stopSessionLost
 	}
 	switch {
 	case failure.Kind() == KindNotFound: // many clients report a missing key as an error
 	case failure != 0:
 		return
 	case answer == Found:
-		r.step = done
+		h.step = done
 		return
 	case answer == RuledOut:
-		r.doubt = 0
+		h.doubt = 0
 	}
-	r.keyWasRejected = false
-	r.decide()
+	h.keyWasRejected = false
+	h.decide()
 }
 
-func (r *Request) decide() {
+// expire records that the next step would start after the deadline.
+func (h *history) expire() {
+	if h.step == resume {
+		h.doubt = h.reasons() // the open call is abandoned
+	}
+	if h.wasVerified {
+		h.stop(stopDeadline)
+	} else if h.obstacle == "" {
+		h.forbid(stopDeadline)
+	}
+}
+
+// forbid rules out further attempts, but not verifications.
+func (h *history) forbid(reason stopReason) {
+	h.obstacle = reason
+	h.decide()
+}
+
+func (h *history) stop(reason stopReason) {
+	h.doubt = h.reasons()
+	h.step, h.obstacle = stopped, reason
+}
+
+func (h *history) decide() {
 	switch {
-	case r.obstacle == "" && (r.doubt == 0 || r.Operation&(OpIdempotent|OpUnique) != 0):
-		r.step = send
-	case r.doubt != 0 && r.Verify != nil, r.keyWasRejected:
-		r.step = verify
-	case r.obstacle == "":
-		r.step, r.obstacle = stopped, stopNotIdempotent
+	case h.obstacle == "" && (h.doubt == 0 || h.op&(OpIdempotent|OpUnique) != 0):
+		h.step = send
+	case h.doubt != 0 && h.canVerify, h.keyWasRejected:
+		h.step = verify
+	case h.obstacle == "":
+		h.step, h.obstacle = stopped, stopNotIdempotent
 	default:
-		r.step = stopped
+		h.step = stopped
 	}
 }
 
 // reasons returns the doubt about all attempts, including one that is still running.
-func (r *Request) reasons() Doubt {
-	isRunning := r.step == sending || r.step == resume
-	if r.doubt&DoubtUnknown != 0 || isRunning && r.Operation&OpRead == 0 {
+func (h *history) reasons() Doubt {
+	if h.doubt&DoubtUnknown != 0 || h.step == resume && h.op&OpRead == 0 {
 		return DoubtUnknown
+	} else if h.keyWasRejected {
+		return h.doubt | DoubtEarlierCopy
 	}
-	// An earlier request may have stored this write, even if this one has not started.
-	isResumed := r.Facts&Resent != 0 && r.Operation&(OpIdempotent|OpUnique) != 0
-	if isResumed && r.last == nil {
-		return DoubtEarlierCopy
-	}
-	if r.keyWasRejected {
-		return r.doubt | DoubtEarlierCopy
-	}
-	return r.doubt
+	return h.doubt
 }
 
 // mayBeOwnWrite reports whether an earlier copy of the request can cause this failure.

@@ -5,15 +5,16 @@ package derrno
 // `cargo test --test verify go::` writes Rust's answers to a file, and runs this test.
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
-	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
-	"derrno/internal/table"
+	"example.com/derrno/bindings/go/internal/table"
 )
 
 func TestVectors(t *testing.T) {
@@ -35,6 +36,10 @@ func TestVectors(t *testing.T) {
 		for _, word := range strings.Fields(fields[1]) {
 			number, _ := strconv.ParseInt(word, 10, 64)
 			numbers = append(numbers, number)
+		}
+		hasDomain := slices.Contains([]string{"number", "row", "text"}, fields[0])
+		if hasDomain && Domain(numbers[0]).String() == unknownName {
+			continue // Go has no table for it
 		}
 		asked[fields[0]]++
 		if got := answer(fields[0], numbers, fields[2]); got != fields[3] {
@@ -74,27 +79,38 @@ func answer(question string, n []int64, text string) string {
 		}
 		return ""
 	case "history":
-		return replay(Request{Operation: Operation(n[0]), Facts: Facts(n[1])}, n[2] != 0, n[3:])
+		r := Request{Operation: Operation(n[0]), Facts: Facts(n[1])}
+		r.Send = func(context.Context) error { return nil }
+		if n[2] != 0 {
+			r.Verify = func(context.Context) (Verification, error) { return NotFound, nil }
+		}
+		return replay(r.start(), r.Facts, n[3:])
+	case "may_retry":
+		return fmt.Sprint(MayRetry(scripted(n[0]), Operation(n[1])))
 	case "text":
 		domain := table.Domains[n[0]]
 		m = domain.ByText(int32(n[1]), text, domain.Code(int32(n[1]), 0))
 	case "dqlite":
 		m = fromStruct("github.com/canonical/go-dqlite/v3/internal/protocol", "Error", struct {
+			error
 			Code    int64
 			Message string
-		}{n[1], text})
+		}{mine, n[1], text})
 	case "jetstream":
 		m = fromStruct("github.com/nats-io/nats.go", "APIError", struct {
+			error
 			Code        int64
 			ErrorCode   uint16
 			Description string
-		}{n[0], uint16(n[1]), text})
+		}{mine, n[0], uint16(n[1]), text})
 	}
 	return fmt.Sprint(m.Domain, m.Native, m.Context)
 }
 
-func fromStruct(path, name string, value any) table.Match {
-	return recognize(table.Error{Package: path, Type: name, Value: reflect.ValueOf(value)})
+func fromStruct(path, name string, err error) table.Match {
+	t := *table.TypeOf(err)
+	t.Package, t.Name = path, name
+	return table.Recognize(err, &t)
 }
 
 // A scripted error has any verdict, including one from a system that Go has no table for.
@@ -120,6 +136,7 @@ func registerScripted(t *testing.T) {
 
 const (
 	ruledOutEvent = -3
+	deadlineEvent = -4
 	factsShift    = 32
 )
 
@@ -128,41 +145,41 @@ var (
 	stopNames = map[stopReason]string{
 		stopNotRetryable: "not_retryable", stopUnlisted: "unlisted", stopConflict: "conflict",
 		stopNotIdempotent: "not_idempotent", stopSessionLost: "session_lost",
-		stopInvalid: "invalid_options",
+		stopInvalid: "invalid_options", stopDeadline: "deadline",
 	}
 )
 
-// replay makes an attempt for each event, and describes the state as the Rust test does.
-func replay(r Request, canVerify bool, events []int64) string {
-	var event int64
-	r.self = nil // this copy is deliberate
-	result := func() (Verification, error) {
-		if event < 0 {
-			return answers[event], nil
+// replay records each event, and describes the state as the vectors do.
+func replay(h history, facts Facts, events []int64) string {
+	isLate := false
+	for _, event := range events {
+		failure := WithFacts(scripted(event), Facts(event>>factsShift))
+		switch {
+		case event == deadlineEvent:
+			isLate = true
+		case h.step == verify && event < 0:
+			h.verified(answers[event], 0)
+		case h.step == verify: // an answer that comes with an error must be ignored
+			h.verified(Found, FromError(failure).Verdict)
+		case event < 0:
+			h.step = done
+		default:
+			h.failed(failure, facts)
 		}
-		// An answer that comes with an error must be ignored.
-		return Found, Wrap(scripted(event), Facts(event>>factsShift))
+		if isLate && h.isPending() {
+			h.expire()
+		}
 	}
-	r.Send = func() error { _, err := result(); return err }
-	if canVerify {
-		r.Verify = result
-	}
-	if r.mistake() != "" {
-		r.Attempt()
-	}
-	for _, event = range events {
-		r.Attempt()
-	}
-	switch doubt := uint8(r.reasons()); {
-	case r.Err() == nil:
+	switch doubt := uint8(h.reasons()); {
+	case h.step == done:
 		return "done"
-	case InDoubt(r.Err()) != (doubt != 0):
+	case InDoubt(h.outcome(mine)) != (doubt != 0):
 		return "the error disagrees with the request"
-	case !r.Pending():
-		return fmt.Sprint(stopNames[r.obstacle], " ", doubt)
-	case r.step == verify:
-		return fmt.Sprint("verify ", doubt, " ", replay(r, true, []int64{ruledOutEvent}))
-	case r.step == resume:
+	case h.step == stopped:
+		return fmt.Sprint(stopNames[h.obstacle], " ", doubt)
+	case h.step == verify:
+		return fmt.Sprint("verify ", doubt, " ", replay(h, facts, []int64{ruledOutEvent}))
+	case h.step == resume:
 		return fmt.Sprint("continue ", doubt)
 	default:
 		return fmt.Sprint("send ", doubt)

@@ -2,483 +2,392 @@
 
 package derrno
 
-// Kind says what happened, in terms that are the same for every system.
-type Kind uint8
-
 const (
-	KindOK                 Kind = 0
-	KindUnknown            Kind = 1
-	KindInvalidArgument    Kind = 2
-	KindOutOfRange         Kind = 3
-	KindTooLarge           Kind = 4
-	KindMisuse             Kind = 5
-	KindConstraint         Kind = 6
-	KindUnsupported        Kind = 7
-	KindUnauthenticated    Kind = 8
-	KindPermissionDenied   Kind = 9
-	KindTLS                Kind = 10
-	KindNotFound           Kind = 11
-	KindAlreadyExists      Kind = 12
+	// The operation succeeded. This includes notices, and results such as "row", "done" and
+	// "nothing to do".
+	KindOK Kind = 0
+	// The code is a generic failure, or is not in the table.
+	KindUnknown Kind = 1
+	// The request or configuration is invalid, regardless of the system's state.
+	KindInvalidArgument Kind = 2
+	// An offset or index is outside the range that currently exists.
+	KindOutOfRange Kind = 3
+	// A single item exceeds a size or length limit.
+	KindTooLarge Kind = 4
+	// The application violated the API's contract. This is a bug in the caller, not bad data.
+	KindMisuse Kind = 5
+	// The write violates a constraint, such as a unique key, a check or a foreign key.
+	KindConstraint Kind = 6
+	// The feature is not implemented, is disabled, or requires a different version.
+	KindUnsupported Kind = 7
+	// The credentials are missing or invalid, or could not be obtained.
+	KindUnauthenticated Kind = 8
+	// The caller is authenticated, but is not allowed to perform the operation.
+	KindPermissionDenied Kind = 9
+	// A secure connection is required, is not available, or could not be established.
+	KindTLS Kind = 10
+	// The requested object does not exist or was deleted.
+	KindNotFound Kind = 11
+	// The object being created or registered already exists.
+	KindAlreadyExists Kind = 12
+	// The request is valid, but the system is not in the required state. The state must be changed
+	// before the request can succeed.
 	KindFailedPrecondition Kind = 13
-	KindReadOnly           Kind = 14
-	KindConflict           Kind = 15
-	KindBusy               Kind = 16
-	KindAborted            Kind = 17
-	KindFenced             Kind = 18
-	KindOutOfSequence      Kind = 19
-	KindSessionExpired     Kind = 20
-	KindStaleMetadata      Kind = 21
-	KindNotLeader          Kind = 22
-	KindNoLeader           Kind = 23
-	KindLeadershipLost     Kind = 24
-	KindNoQuorum           Kind = 25
-	KindUnavailable        Kind = 26
-	KindConnectionLost     Kind = 27
-	KindClosed             Kind = 28
-	KindTimeout            Kind = 29
-	KindCancelled          Kind = 30
-	KindThrottled          Kind = 31
-	KindQuotaExceeded      Kind = 32
-	KindExhausted          Kind = 33
-	KindIO                 Kind = 34
-	KindCorrupt            Kind = 35
-	KindProtocol           Kind = 36
-	KindInternal           Kind = 37
+	// The target of a write is read-only.
+	KindReadOnly Kind = 14
+	// A concurrent change caused a compare-and-set, snapshot or serialization conflict.
+	KindConflict Kind = 15
+	// A lock or another running operation is blocking the request. The same request can succeed
+	// later.
+	KindBusy Kind = 16
+	// The operation was rolled back or skipped, because another part of the request failed or the
+	// application aborted it.
+	KindAborted Kind = 17
+	// A newer epoch or owner has superseded the caller, which must stop.
+	KindFenced Kind = 18
+	// Numbered requests or messages are missing, reordered or duplicated.
+	KindOutOfSequence Kind = 19
+	// The server no longer recognizes the session, cursor, writer or batch.
+	KindSessionExpired Kind = 20
+	// The caller's cached schema or routing information is out of date.
+	KindStaleMetadata Kind = 21
+	// The node is running, but is not the leader.
+	KindNotLeader Kind = 22
+	// The cluster currently has no leader.
+	KindNoLeader Kind = 23
+	// The leader stepped down while it was processing the request.
+	KindLeadershipLost Kind = 24
+	// Too few replicas or peers are available or in sync.
+	KindNoQuorum Kind = 25
+	// No server is reachable, or the server is starting, draining, offline or shutting down.
+	KindUnavailable Kind = 26
+	// An established connection was lost.
+	KindConnectionLost Kind = 27
+	// The local handle is closed, closing or draining.
+	KindClosed Kind = 28
+	// No response arrived in time.
+	KindTimeout Kind = 29
+	// The operation was cancelled.
+	KindCancelled Kind = 30
+	// The request rate or the amount of work in flight is too high. The condition is temporary.
+	KindThrottled Kind = 31
+	// A configured limit on a count or a size was reached. The condition persists until someone
+	// intervenes.
+	KindQuotaExceeded Kind = 32
+	// A resource such as memory, disk space or file descriptors is exhausted.
+	KindExhausted Kind = 33
+	// A storage or file operation failed.
+	KindIO Kind = 34
+	// Stored or received data failed an integrity check.
+	KindCorrupt Kind = 35
+	// The peer's framing or encoding is invalid.
+	KindProtocol Kind = 36
+	// The peer or a library encountered an internal error, comparable to HTTP status 500.
+	KindInternal Kind = 37
 )
 
-// String returns the name in snake case, or "unknown".
-func (x Kind) String() string {
-	switch x {
-	case 0:
-		return "ok"
-	case 1:
-		return "unknown"
-	case 2:
-		return "invalid_argument"
-	case 3:
-		return "out_of_range"
-	case 4:
-		return "too_large"
-	case 5:
-		return "misuse"
-	case 6:
-		return "constraint"
-	case 7:
-		return "unsupported"
-	case 8:
-		return "unauthenticated"
-	case 9:
-		return "permission_denied"
-	case 10:
-		return "tls"
-	case 11:
-		return "not_found"
-	case 12:
-		return "already_exists"
-	case 13:
-		return "failed_precondition"
-	case 14:
-		return "read_only"
-	case 15:
-		return "conflict"
-	case 16:
-		return "busy"
-	case 17:
-		return "aborted"
-	case 18:
-		return "fenced"
-	case 19:
-		return "out_of_sequence"
-	case 20:
-		return "session_expired"
-	case 21:
-		return "stale_metadata"
-	case 22:
-		return "not_leader"
-	case 23:
-		return "no_leader"
-	case 24:
-		return "leadership_lost"
-	case 25:
-		return "no_quorum"
-	case 26:
-		return "unavailable"
-	case 27:
-		return "connection_lost"
-	case 28:
-		return "closed"
-	case 29:
-		return "timeout"
-	case 30:
-		return "cancelled"
-	case 31:
-		return "throttled"
-	case 32:
-		return "quota_exceeded"
-	case 33:
-		return "exhausted"
-	case 34:
-		return "io"
-	case 35:
-		return "corrupt"
-	case 36:
-		return "protocol"
-	case 37:
-		return "internal"
-	}
-	return "unknown"
-}
+var kindNames = enum[Kind]{{0, "ok"}, {1, "unknown"}, {2, "invalid_argument"}, {3, "out_of_range"}, {4, "too_large"}, {5, "misuse"}, {6, "constraint"}, {7, "unsupported"}, {8, "unauthenticated"}, {9, "permission_denied"}, {10, "tls"}, {11, "not_found"}, {12, "already_exists"}, {13, "failed_precondition"}, {14, "read_only"}, {15, "conflict"}, {16, "busy"}, {17, "aborted"}, {18, "fenced"}, {19, "out_of_sequence"}, {20, "session_expired"}, {21, "stale_metadata"}, {22, "not_leader"}, {23, "no_leader"}, {24, "leadership_lost"}, {25, "no_quorum"}, {26, "unavailable"}, {27, "connection_lost"}, {28, "closed"}, {29, "timeout"}, {30, "cancelled"}, {31, "throttled"}, {32, "quota_exceeded"}, {33, "exhausted"}, {34, "io"}, {35, "corrupt"}, {36, "protocol"}, {37, "internal"}}
 
-// Kind returns what happened, in terms that are the same for every system.
-func (v Verdict) Kind() Kind { return Kind(v & kindMask >> kindShift) }
+// String returns the name in snake case, or "unknown".
+func (x Kind) String() string { return kindNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Kind) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Kind) UnmarshalText(text []byte) error { return kindNames.parse(x, text) }
 
 const kindMask, kindShift = 0xff, 0
 
-// Advice says what the caller should do.
-type Advice uint8
-
 const (
-	AdviceNone       Advice = 0
-	AdviceRetryNow   Advice = 1
-	AdviceBackoff    Advice = 2
-	AdviceRefresh    Advice = 3
-	AdviceReconnect  Advice = 4
-	AdviceRedo       Advice = 5
+	// No action is needed.
+	AdviceNone Advice = 0
+	// Retry the same request immediately.
+	AdviceRetryNow Advice = 1
+	// Retry the same request after a delay.
+	AdviceBackoff Advice = 2
+	// Back off, look up the leader, routing or schema again, and then retry.
+	AdviceRefresh Advice = 3
+	// Replace only the resource that Lost identifies, and then retry.
+	AdviceReconnect Advice = 4
+	// Read the current state and run the whole transaction again.
+	AdviceRedo Advice = 5
+	// The caller must change the request, or the state that it refers to.
 	AdviceFixRequest Advice = 6
-	AdviceFixConfig  Advice = 7
-	AdviceStop       Advice = 8
-	AdviceContinue   Advice = 9
+	// An operator must change settings, credentials or capacity.
+	AdviceFixConfig Advice = 7
+	// Report the error, and do not retry.
+	AdviceStop Advice = 8
+	// The operation is still running: call the same function with the same arguments to continue
+	// it. This does not resend the request, so it is safe even if the request is not idempotent.
+	// If the caller stops instead, the request is in doubt.
+	AdviceContinue Advice = 9
 )
 
-// String returns the name in snake case, or "unknown".
-func (x Advice) String() string {
-	switch x {
-	case 0:
-		return "none"
-	case 1:
-		return "retry_now"
-	case 2:
-		return "backoff"
-	case 3:
-		return "refresh"
-	case 4:
-		return "reconnect"
-	case 5:
-		return "redo"
-	case 6:
-		return "fix_request"
-	case 7:
-		return "fix_config"
-	case 8:
-		return "stop"
-	case 9:
-		return "continue"
-	}
-	return "unknown"
-}
+var adviceNames = enum[Advice]{{0, "none"}, {1, "retry_now"}, {2, "backoff"}, {3, "refresh"}, {4, "reconnect"}, {5, "redo"}, {6, "fix_request"}, {7, "fix_config"}, {8, "stop"}, {9, "continue"}}
 
-// Advice returns what the caller should do.
-func (v Verdict) Advice() Advice { return Advice(v & adviceMask >> adviceShift) }
+// String returns the name in snake case, or "unknown".
+func (x Advice) String() string { return adviceNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Advice) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Advice) UnmarshalText(text []byte) error { return adviceNames.parse(x, text) }
 
 const adviceMask, adviceShift = 0xf00, 8
 
-// Effect says whether a write was applied.
-type Effect uint8
-
 const (
-	EffectNone         Effect = 0
-	EffectNotApplied   Effect = 1
+	// Not applicable, because nothing failed.
+	EffectNone Effect = 0
+	// The request was definitely not applied.
+	EffectNotApplied Effect = 1
+	// The request may have been applied. Unless the request is idempotent, check whether it was
+	// applied before retrying.
 	EffectMaybeApplied Effect = 2
-	EffectApplied      Effect = 3
+	// The request was applied. Treat the error as a success or as a duplicate.
+	EffectApplied Effect = 3
 )
 
-// String returns the name in snake case, or "unknown".
-func (x Effect) String() string {
-	switch x {
-	case 0:
-		return "none"
-	case 1:
-		return "not_applied"
-	case 2:
-		return "maybe_applied"
-	case 3:
-		return "applied"
-	}
-	return "unknown"
-}
+var effectNames = enum[Effect]{{0, "none"}, {1, "not_applied"}, {2, "maybe_applied"}, {3, "applied"}}
 
-// Effect returns whether a write was applied.
-func (v Verdict) Effect() Effect { return Effect(v & effectMask >> effectShift) }
+// String returns the name in snake case, or "unknown".
+func (x Effect) String() string { return effectNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Effect) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Effect) UnmarshalText(text []byte) error { return effectNames.parse(x, text) }
 
 const effectMask, effectShift = 0x3000, 12
 
-// Severity says how severe the error is.
-type Severity uint8
-
 const (
-	SeverityInfo    Severity = 0
+	// Part of normal operation.
+	SeverityInfo Severity = 0
+	// Expected occasionally, but worth monitoring.
 	SeverityWarning Severity = 1
-	SeverityError   Severity = 2
-	SeverityFatal   Severity = 3
+	// Needs investigation.
+	SeverityError Severity = 2
+	// Data or the process is at risk; stop and alert an operator.
+	SeverityFatal Severity = 3
 )
 
-// String returns the name in snake case, or "unknown".
-func (x Severity) String() string {
-	switch x {
-	case 0:
-		return "info"
-	case 1:
-		return "warning"
-	case 2:
-		return "error"
-	case 3:
-		return "fatal"
-	}
-	return "unknown"
-}
+var severityNames = enum[Severity]{{0, "info"}, {1, "warning"}, {2, "error"}, {3, "fatal"}}
 
-// Severity returns how severe the error is.
-func (v Verdict) Severity() Severity { return Severity(v & severityMask >> severityShift) }
+// String returns the name in snake case, or "unknown".
+func (x Severity) String() string { return severityNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Severity) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Severity) UnmarshalText(text []byte) error { return severityNames.parse(x, text) }
 
 const severityMask, severityShift = 0xc000, 14
 
-// Origin says which component reported the error.
-type Origin uint8
-
 const (
-	OriginUnknown     Origin = 0
-	OriginClient      Origin = 1
-	OriginTransport   Origin = 2
-	OriginServer      Origin = 3
-	OriginStorage     Origin = 4
-	OriginCluster     Origin = 5
+	// The origin is unknown.
+	OriginUnknown Origin = 0
+	// The client library, before anything was sent.
+	OriginClient Origin = 1
+	// The connection between client and server.
+	OriginTransport Origin = 2
+	// The server that received the request.
+	OriginServer Origin = 3
+	// The server's storage layer.
+	OriginStorage Origin = 4
+	// The cluster's replication, election or membership protocol.
+	OriginCluster Origin = 5
+	// Application code, such as a handler, a trigger, or an abort in a query.
 	OriginApplication Origin = 6
-	OriginHost        Origin = 7
+	// The machine: its operating system, memory or file system.
+	OriginHost Origin = 7
 )
 
-// String returns the name in snake case, or "unknown".
-func (x Origin) String() string {
-	switch x {
-	case 0:
-		return "unknown"
-	case 1:
-		return "client"
-	case 2:
-		return "transport"
-	case 3:
-		return "server"
-	case 4:
-		return "storage"
-	case 5:
-		return "cluster"
-	case 6:
-		return "application"
-	case 7:
-		return "host"
-	}
-	return "unknown"
-}
+var originNames = enum[Origin]{{0, "unknown"}, {1, "client"}, {2, "transport"}, {3, "server"}, {4, "storage"}, {5, "cluster"}, {6, "application"}, {7, "host"}}
 
-// Origin returns which component reported the error.
-func (v Verdict) Origin() Origin { return Origin(v & originMask >> originShift) }
+// String returns the name in snake case, or "unknown".
+func (x Origin) String() string { return originNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Origin) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Origin) UnmarshalText(text []byte) error { return originNames.parse(x, text) }
 
 const originMask, originShift = 0xf0000, 16
 
-// Lost says which resource must be replaced before the next attempt.
-type Lost uint8
-
 const (
-	LostNothing     Lost = 0
-	LostStatement   Lost = 1
+	// Nothing was lost. The request can be retried on the same connection.
+	LostNothing Lost = 0
+	// A prepared statement, cursor, scanner, subscription or consumer was lost. Recreate it before
+	// retrying.
+	LostStatement Lost = 1
+	// The open transaction was rolled back or has a stale snapshot. Run it again from BEGIN.
 	LostTransaction Lost = 2
-	LostLink        Lost = 3
-	LostSession     Lost = 4
-	LostHandle      Lost = 5
-	LostNode        Lost = 6
+	// The connection was lost, but the client's state on the server survives. Reconnect with the
+	// *same* handle.
+	LostLink Lost = 3
+	// The session was lost, along with everything that it owned: ephemeral nodes, watches, locks,
+	// open transactions, prepared statements and writer IDs. Open a new session and recreate them.
+	LostSession Lost = 4
+	// The client object is unusable. Close it and create a new one.
+	LostHandle Lost = 5
+	// The server process cannot continue. Restart or replace the node.
+	LostNode Lost = 6
 )
 
-// String returns the name in snake case, or "unknown".
-func (x Lost) String() string {
-	switch x {
-	case 0:
-		return "nothing"
-	case 1:
-		return "statement"
-	case 2:
-		return "transaction"
-	case 3:
-		return "link"
-	case 4:
-		return "session"
-	case 5:
-		return "handle"
-	case 6:
-		return "node"
-	}
-	return "unknown"
-}
+var lostNames = enum[Lost]{{0, "nothing"}, {1, "statement"}, {2, "transaction"}, {3, "link"}, {4, "session"}, {5, "handle"}, {6, "node"}}
 
-// Lost returns which resource must be replaced before the next attempt.
-func (v Verdict) Lost() Lost { return Lost(v & lostMask >> lostShift) }
+// String returns the name in snake case, or "unknown".
+func (x Lost) String() string { return lostNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Lost) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Lost) UnmarshalText(text []byte) error { return lostNames.parse(x, text) }
 
 const lostMask, lostShift = 0xf00000, 20
 
-// Doubt is a set of reasons why a failed write may have been applied. [Facts] rule reasons out.
-type Doubt uint8
+var kindVerdicts = [...]Verdict{0: 0x60000, 1: 0x6a801, 2: 0x69602, 3: 0x69603, 4: 0x69604, 5: 0x69805, 6: 0x65606, 7: 0x69707, 8: 0x69708, 9: 0x69709, 10: 0x6970a, 11: 0x6560b, 12: 0x6560c, 13: 0x6960d, 14: 0x6970e, 15: 0x6550f, 16: 0x65210, 17: 0x65511, 18: 0x69812, 19: 0x69413, 20: 0x469414, 21: 0x65315, 22: 0x65316, 23: 0x65317, 24: 0x6a318, 25: 0x69219, 26: 0x6521a, 27: 0x36641b, 28: 0x56541c, 29: 0x6621d, 30: 0x6281e, 31: 0x6521f, 32: 0x69720, 33: 0x69221, 34: 0x6a822, 35: 0x6d823, 36: 0x6a824, 37: 0x6a825}
 
 const (
-	DoubtEarlierCopy  Doubt = 1
-	DoubtEarlierStep  Doubt = 2
+	// A client or proxy may have sent the request twice, and the first copy was applied.
+	DoubtEarlierCopy Doubt = 1
+	// The request may have had several steps, and an earlier one was applied.
+	DoubtEarlierStep Doubt = 2
+	// Another replica may have applied the request that this server rejected.
 	DoubtOtherReplica Doubt = 4
-	DoubtCommit       Doubt = 8
-	DoubtUnknown      Doubt = 16
+	// The error can occur during or after a commit.
+	DoubtCommit Doubt = 8
+	// There was no response, or the error does not show how far the request got. Only FactsNotSent
+	// and FactsRead clear this reason. A verdict that has it lists no other.
+	DoubtUnknown Doubt = 16
 )
 
-// String returns the name in snake case, or "unknown".
-func (x Doubt) String() string {
-	switch x {
-	case 0:
-		return "none"
-	case 1:
-		return "earlier_copy"
-	case 2:
-		return "earlier_step"
-	case 3:
-		return "earlier_copy, earlier_step"
-	case 4:
-		return "other_replica"
-	case 5:
-		return "earlier_copy, other_replica"
-	case 6:
-		return "earlier_step, other_replica"
-	case 7:
-		return "earlier_copy, earlier_step, other_replica"
-	case 8:
-		return "commit"
-	case 9:
-		return "earlier_copy, commit"
-	case 10:
-		return "earlier_step, commit"
-	case 11:
-		return "earlier_copy, earlier_step, commit"
-	case 12:
-		return "other_replica, commit"
-	case 13:
-		return "earlier_copy, other_replica, commit"
-	case 14:
-		return "earlier_step, other_replica, commit"
-	case 15:
-		return "earlier_copy, earlier_step, other_replica, commit"
-	case 16:
-		return "unknown"
-	}
-	return "unknown"
-}
+var doubtNames = flags[Doubt]{{1, "earlier_copy"}, {2, "earlier_step"}, {4, "other_replica"}, {8, "commit"}, {16, "unknown"}}
+
+// String returns the names in snake case, separated by "|", or "none".
+func (x Doubt) String() string { return doubtNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Doubt) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Doubt) UnmarshalText(text []byte) error { return doubtNames.parse(x, text) }
 
 const doubtMask, doubtShift = 0xf000000, 24
 
-// Facts say what is known about a call, and combine with |. They change only the effect and the
-// doubt. A false fact can make a retry duplicate a write.
-//
-//   - SentOnce: no client or proxy resent the request or answered it. Clears DoubtEarlierCopy.
-//   - SingleStep: the request is one command, not a script or batch. Clears DoubtEarlierStep.
-//   - Unreplicated: only one server and one stream can receive the request. Clears
-//     DoubtOtherReplica.
-//   - BeforeCommit: the request is part of a transaction that stays open. Clears DoubtCommit.
-//   - Resent: the request may have been sent before. Adds DoubtEarlierCopy.
-//   - SeveralSteps: the request's steps are not rolled back together. Adds DoubtEarlierStep.
-//   - NotSent: the call failed before it sent anything.
-//   - Read: the request writes nothing, so it is never in doubt.
-type Facts uint16
-
 const (
-	SentOnce     Facts = 1
-	SingleStep   Facts = 2
-	Unreplicated Facts = 4
-	BeforeCommit Facts = 8
-	Resent       Facts = 16
-	SeveralSteps Facts = 32
-	NotSent      Facts = 64
-	Read         Facts = 128
+	// No client library, retransmission, proxy or redirect sent the request more than once, and no
+	// proxy responded in the server's place. Clears DoubtEarlierCopy.
+	FactSentOnce Facts = 1
+	// The request is one command or statement, and not a script, batch, pipeline or stored
+	// procedure. Clears DoubtEarlierStep.
+	FactSingleStep Facts = 2
+	// Only one server and one stream can receive the request. It is not enough that the data has
+	// one copy: a second JetStream stream, such as one behind a leaf node, can store a message
+	// that the first rejects. Clears DoubtOtherReplica.
+	FactUnreplicated Facts = 4
+	// The request is a statement inside an open transaction, and does not commit it, explicitly or
+	// implicitly. Clears DoubtCommit, and in a retry loop around the whole transaction, every
+	// reason.
+	FactBeforeCommit Facts = 8
+	// The client resends requests by itself and reports only the last error, as Curator and
+	// go-dqlite's DB.Exec do. Adds DoubtEarlierCopy.
+	FactResent Facts = 16
+	// The request has several steps that are not rolled back together. Adds DoubtEarlierStep.
+	FactSeveralSteps Facts = 32
+	// The call failed before it sent anything, for example while connecting. Clears every reason.
+	FactNotSent Facts = 64
+	// The request writes nothing, so it is never in doubt.
+	FactRead Facts = 128
 )
 
-// An Operation says what a second copy of a request would do. Choose one of these:
-//
-//   - OpWrite, or zero: it would be applied again.
-//   - OpRead: it changes nothing.
-//   - OpIdempotent: it is harmless, even after later writes.
-//   - OpUnique: the server rejects or drops it, because of a key chosen before the first attempt.
-//   - OpSeveralSteps: it would repeat steps that were not rolled back.
-//
-// To retry after a conflict or a lost session, add any of these with |:
-//
-//   - OpTransaction: each attempt runs a whole transaction.
-//   - OpRereads: each attempt reads the current version before it writes. Invalid with OpUnique.
-//   - OpNewSession: the request relies on no lock, ephemeral node or open transaction.
-type Operation uint8
+var factsNames = flags[Facts]{{1, "sent_once"}, {2, "single_step"}, {4, "unreplicated"}, {8, "before_commit"}, {16, "resent"}, {32, "several_steps"}, {64, "not_sent"}, {128, "read"}}
+
+// String returns the names in snake case, separated by "|", or "none".
+func (x Facts) String() string { return factsNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Facts) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Facts) UnmarshalText(text []byte) error { return factsNames.parse(x, text) }
 
 const (
-	OpWrite        Operation = 128
-	OpRead         Operation = 1
-	OpIdempotent   Operation = 2
-	OpUnique       Operation = 4
+	// A second copy would be applied again. The request is retried only after errors that show
+	// that it was not applied. This is the default.
+	OpWrite Operation = 128
+	// The request changes nothing, so it is never in doubt.
+	OpRead Operation = 1
+	// A second copy is harmless, even if it arrives after later writes.
+	OpIdempotent Operation = 2
+	// The request carries a key or ID that was chosen before the first attempt, and the server
+	// rejects or drops a second copy.
+	OpUnique Operation = 4
+	// The request has several steps that are not rolled back together. Any failure after sending
+	// leaves it in doubt.
 	OpSeveralSteps Operation = 8
-	OpTransaction  Operation = 16
-	OpRereads      Operation = 32
-	OpNewSession   Operation = 64
+	// States that each attempt runs a whole transaction, so that it is also retried after a
+	// conflict or a rollback. A statement in autocommit mode is a whole transaction.
+	OpTransaction Operation = 16
+	// States that each attempt reads the current value or version before it writes, as a
+	// compare-and-set does, so that it is also retried after a conflict.
+	OpRereads Operation = 32
+	// States that the request may continue in a new session, which you open before the next
+	// attempt. Do not use this if the request relies on a lock, an ephemeral node or a transaction
+	// that the old session held.
+	OpNewSession Operation = 64
 )
 
-// A Domain is a space of error numbers.
-type Domain uint8
+var operationNames = flags[Operation]{{128, "write"}, {1, "read"}, {2, "idempotent"}, {4, "unique"}, {8, "several_steps"}, {16, "transaction"}, {32, "rereads"}, {64, "new_session"}}
+
+// String returns the names in snake case, separated by "|", or "none".
+func (x Operation) String() string { return operationNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Operation) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Operation) UnmarshalText(text []byte) error { return operationNames.parse(x, text) }
 
 const (
-	DomainErrno      Domain = 17
-	DomainGAI        Domain = 18
-	DomainDqlite     Domain = 2
-	DomainSQLite     Domain = 3
-	DomainRaft       Domain = 4
-	DomainDqlitepy   Domain = 11
-	DomainEtcd       Domain = 39
-	DomainGRPC       Domain = 19
-	DomainNATS       Domain = 5
-	DomainJetStream  Domain = 6
+	// The codes that are printed as "errno:...", of the system errno.
+	DomainErrno Domain = 17
+	// The codes that are printed as "gai:...", of the system errno.
+	DomainGAI Domain = 18
+	// The codes that are printed as "dqlite:...", of the system dqlite.
+	DomainDqlite Domain = 2
+	// The codes that are printed as "sqlite:...", of the system dqlite.
+	DomainSQLite Domain = 3
+	// The codes that are printed as "raft:...", of the system dqlite.
+	DomainRaft Domain = 4
+	// The codes that are printed as "dqlitepy:...", of the system dqlite.
+	DomainDqlitepy Domain = 11
+	// The codes that are printed as "nats:...", of the system nats.
+	DomainNATS Domain = 5
+	// The codes that are printed as "jetstream:...", of the system nats.
+	DomainJetStream Domain = 6
+	// The codes that are printed as "nats_status:...", of the system nats.
 	DomainNATSStatus Domain = 7
-	DomainNATSErr    Domain = 8
+	// The codes that are printed as "nats_err:...", of the system nats.
+	DomainNATSErr Domain = 8
+	// The codes that are printed as "nats_client:...", of the system nats.
 	DomainNATSClient Domain = 12
-	DomainZooKeeper  Domain = 9
+	// The codes that are printed as "zookeeper:...", of the system zookeeper.
+	DomainZooKeeper Domain = 9
 )
+
+var domainNames = enum[Domain]{{17, "errno"}, {18, "gai"}, {2, "dqlite"}, {3, "sqlite"}, {4, "raft"}, {11, "dqlitepy"}, {5, "nats"}, {6, "jetstream"}, {7, "nats_status"}, {8, "nats_err"}, {12, "nats_client"}, {9, "zookeeper"}}
 
 // String returns the name in snake case, or "unknown".
-func (x Domain) String() string {
-	switch x {
-	case 17:
-		return "errno"
-	case 18:
-		return "gai"
-	case 2:
-		return "dqlite"
-	case 3:
-		return "sqlite"
-	case 4:
-		return "raft"
-	case 11:
-		return "dqlitepy"
-	case 39:
-		return "etcd"
-	case 19:
-		return "grpc"
-	case 5:
-		return "nats"
-	case 6:
-		return "jetstream"
-	case 7:
-		return "nats_status"
-	case 8:
-		return "nats_err"
-	case 12:
-		return "nats_client"
-	case 9:
-		return "zookeeper"
-	}
-	return "unknown"
-}
+func (x Domain) String() string { return domainNames.format(x) }
+
+// MarshalText returns the same text as String.
+func (x Domain) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *Domain) UnmarshalText(text []byte) error { return domainNames.parse(x, text) }

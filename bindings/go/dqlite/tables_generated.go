@@ -2,7 +2,7 @@
 
 package dqlite
 
-import "derrno/internal/table"
+import "example.com/derrno/bindings/go/internal/table"
 
 func init() {
 	table.Register(read, dqliteTable, sqliteTable, raftTable, dqlitepyTable)

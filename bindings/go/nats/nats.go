@@ -4,7 +4,7 @@ package nats
 import (
 	"strings"
 
-	"derrno/internal/table"
+	"example.com/derrno/bindings/go/internal/table"
 )
 
 const (
@@ -18,22 +18,23 @@ func read(e table.Error) (none table.Match) {
 	if e.Package != "errors" && !strings.HasPrefix(e.Package, client) {
 		return none
 	}
-	known, isKnown := messages[e.Text]
-	text, hasPrefix := strings.CutPrefix(e.Text, "nats: ")
-	switch {
-	case e.Type == "APIError": // each JetStream API has its own type with these fields
-		field := e.Value.FieldByName
-		code := jetstreamTable.Code(int32(field("ErrorCode").Uint()), 0)
-		if status := field("Code").Int(); status >= 400 && status <= 599 {
+	if e.Name == "APIError" { // each JetStream API has its own type with these fields
+		code := jetstreamTable.Code(int32(e.Field("ErrorCode").Uint()), 0)
+		if status := e.Field("Code").Int(); status >= 400 && status <= 599 {
 			code.Context = uint16(status)
 		}
 		if code.Native == 0 { // a publish reports an error from Raft without its number
-			return jetstreamTable.ByText(raftGeneral, field("Description").String(), code)
+			return jetstreamTable.ByText(raftGeneral, e.Field("Description").String(), code)
 		}
-		return jetstreamTable.ByText(code.Native, field("Description").String(), code)
-	case e.Type == "ErrConsumerSequenceMismatch":
+		return jetstreamTable.ByText(code.Native, e.Field("Description").String(), code)
+	}
+	message := e.Err.Error()
+	known, isKnown := messages[message]
+	text, hasPrefix := strings.CutPrefix(message, "nats: ")
+	switch {
+	case e.Name == "ErrConsumerSequenceMismatch":
 		return natsTable.Code(sequenceMismatch, 0)
-	case e.Type == "natsProtoErr": // the server refused the connection
+	case e.Name == "natsProtoErr": // the server refused the connection
 		code := natsErrTable.ByText(0, text, none)
 		code.Unsent = true
 		return code

@@ -2,7 +2,7 @@
 
 package nats
 
-import "derrno/internal/table"
+import "example.com/derrno/bindings/go/internal/table"
 
 func init() {
 	table.Register(read, natsTable, jetstreamTable, natsStatusTable, natsErrTable, natsClientTable)

@@ -5,24 +5,25 @@ import (
 	"strconv"
 	"strings"
 
-	"derrno/internal/table"
+	"example.com/derrno/bindings/go/internal/table"
 )
 
 func read(e table.Error) (none table.Match) {
 	if e.Package != "errors" {
 		return none
 	}
-	code := messages[e.Text]
-	if digits, ok := strings.CutPrefix(e.Text, "unknown error: "); ok {
+	text := e.Err.Error()
+	code := messages[text]
+	if digits, ok := strings.CutPrefix(text, "unknown error: "); ok {
 		if number, err := strconv.ParseInt(digits, 10, 32); err == nil && number < 0 {
 			code = zookeeperTable.Code(int32(number), 0)
 		}
 	}
 	switch {
-	case e.Text == "zk: could not connect to a server":
+	case text == "zk: could not connect to a server":
 		// The request never left the queue, but calls such as Lock make several requests.
 		code.Unsent, code.Doubt = true, table.DoubtEarlierStep
-	case !strings.HasPrefix(e.Text, "zk: "): // any library could say "invalid arguments"
+	case !strings.HasPrefix(text, "zk: "): // any library could say "invalid arguments"
 		code.Doubt = table.DoubtUnknown
 	}
 	return code

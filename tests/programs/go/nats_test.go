@@ -10,11 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"derrno"
+	derrno "example.com/derrno/bindings/go"
 	"live/recipes"
 	. "live/scenario"
 
-	"github.com/cenkalti/backoff/v5"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 )
@@ -83,7 +82,7 @@ func TestJetStream(t *testing.T) {
 	Expect(t, Err(kv.Get(ctx, "missing")), "not_found", 0)
 	Expect(t, Err(kv.Put(ctx, "a b", nil)), "invalid_argument", 0)
 	Expect(t, Err(kv.Create(ctx, "key", nil)), "conflict", replica)
-	Expect(t, derrno.Wrap(Err(kv.Update(ctx, "key", nil, 9)), derrno.Unreplicated), "conflict", 0)
+	Expect(t, derrno.WithFacts(Err(kv.Update(ctx, "key", nil, 9)), derrno.FactUnreplicated), "conflict", 0)
 	Equal(t, Must(kv.Get(ctx, "key")).Revision(), 1)
 	objects := Must(js.CreateObjectStore(ctx, jetstream.ObjectStoreConfig{Bucket: "new"}))
 	Expect(t, Err(objects.GetBytes(ctx, "missing")), "not_found", 0)
@@ -135,27 +134,43 @@ func TestPublishRecipe(t *testing.T) {
 	t.Parallel()
 	proxy, _, js := connect(t)
 	ctx := within(t, long)
-	stream := Must(js.CreateStream(ctx, jetstream.StreamConfig{Name: "orders"}))
+	const window = time.Second // shorter than one attempt's timeout
+	config := jetstream.StreamConfig{Name: "orders", Duplicates: window, MaxMsgSize: 100}
+	Must(js.CreateStream(ctx, config))
+	patient := Must(jetstream.New(js.Conn(), jetstream.WithDefaultTimeout(long)))
+	Expect(t, recipes.Publish(ctx, patient, "orders", "", nil, window, 0), "invalid_argument", 0)
+	big := make([]byte, config.MaxMsgSize)
+	err := recipes.Publish(ctx, patient, "orders", "big", big, window, derrno.FactUnreplicated)
+	Expect(t, err, "too_large", 0)
+
 	proxy.Lose("order-1", ack)
-	OK(recipes.Publish(ctx, js, "orders", "order-1", nil, 0))
-	err := recipes.Publish(ctx, js, "orders", "", nil, 0)
-	Equal(t, err != nil && !derrno.InDoubt(err), true)
-	Equal(t, Must(stream.Info(ctx)).State.Msgs, 1)
-	Equal(t, proxy.Lost(), 1)
+	// A resend would be stored again, and would succeed.
+	Equal(t, derrno.InDoubt(recipes.Publish(ctx, js, "orders", "order-1", nil, window, 0)), true)
 }
 
-func TestCreateRecipe(t *testing.T) {
+func TestPublishRecipeNeedsOnlyPermissionToPublish(t *testing.T) {
+	_, _, js := connect(t)
+	ctx := within(t, long)
+	stream := Must(js.CreateStream(ctx, jetstream.StreamConfig{Name: "events"}))
+	nc := Must(nats.Connect("writer:writer@"+os.Getenv("NATS_URL"), nats.Timeout(long)))
+	defer nc.Close()
+	for range 2 {
+		OK(recipes.Publish(ctx, Must(jetstream.New(nc)), "events", "event-1", nil, 2*long, 0))
+	}
+	Equal(t, Must(stream.Info(ctx)).State.Msgs, 1)
+}
+
+func TestCreateRecipeFailsForTheLoser(t *testing.T) {
 	t.Parallel()
 	proxy, _, js := connect(t)
 	ctx := within(t, long)
 	kv := Must(js.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "owners"}))
-	proxy.Lose("winner", ack)
-	OK(recipes.Create(ctx, kv, "job", []byte("winner"), 0))
+	OK(recipes.CreateKey(ctx, kv, "job", []byte("winner"), 0))
 	proxy.Lose("loser", ack)
-	err := recipes.Create(ctx, kv, "job", []byte("loser"), 0)
+	err := recipes.CreateKey(ctx, kv, "job", []byte("loser"), 0)
 	Equal(t, errors.Is(err, jetstream.ErrKeyExists) && !derrno.InDoubt(err), true)
 	Equal(t, Must(kv.Get(ctx, "job")).Revision(), 1)
-	Equal(t, proxy.Lost(), 2)
+	Equal(t, proxy.Lost(), 1)
 }
 
 func TestIncrementRecipe(t *testing.T) {
@@ -171,7 +186,7 @@ func TestIncrementRecipe(t *testing.T) {
 		proxy.Lose("tokens", "\n{\"stream\"") // a rejection begins with "error" instead
 		workers.Go(func() {
 			for token := range 4 {
-				OK(recipes.Increment(ctx, kv, "n", fmt.Sprint(worker), fmt.Sprint(token)))
+				OK(recipes.Increment(ctx, kv, "n", fmt.Sprint(worker), fmt.Sprint(token), 0))
 			}
 			Equal(t, proxy.Lost(), 1)
 		})
@@ -179,39 +194,4 @@ func TestIncrementRecipe(t *testing.T) {
 	workers.Wait()
 	count, _, _ := strings.Cut(string(Must(kv.Get(ctx, "n")).Value()), ",")
 	Equal(t, count, `{"count":12`)
-}
-
-func TestLoopsKeepDoubt(t *testing.T) {
-	type loop = func(context.Context, *derrno.Request) error
-	careless := func(ctx context.Context, r *derrno.Request) error {
-		return Err(backoff.Retry(ctx, func() (any, error) { return nil, r.Attempt() },
-			backoff.WithMaxTries(3), backoff.WithBackOff(&backoff.ZeroBackOff{})))
-	}
-	// The first attempt times out, and the others have the result that `then` returns.
-	inDoubt := func(run loop, op derrno.Operation, then func(context.CancelCauseFunc) error) bool {
-		ctx, cancel := context.WithCancelCause(within(t, long))
-		defer cancel(nil)
-		sent := 0
-		return derrno.InDoubt(run(ctx, &derrno.Request{Operation: op, Send: func() error {
-			if sent++; sent == 1 {
-				return nats.ErrTimeout
-			}
-			return then(cancel)
-		}}))
-	}
-	succeed := func(context.CancelCauseFunc) error { return nil }
-	reject := func(context.CancelCauseFunc) error { return nats.ErrMaxPayload }
-	stop := func(cause error) func(context.CancelCauseFunc) error {
-		return func(cancel context.CancelCauseFunc) error {
-			cancel(cause)
-			return nats.ErrNoResponders
-		}
-	}
-	for _, run := range []loop{recipes.Retry, recipes.RetryWithBackoff, careless} {
-		Equal(t, inDoubt(run, derrno.OpWrite, succeed), true)
-		Equal(t, inDoubt(run, derrno.OpUnique, succeed), false)
-		Equal(t, inDoubt(run, derrno.OpUnique, reject), true)
-		Equal(t, inDoubt(run, derrno.OpUnique, stop(nil)), true)
-	}
-	Equal(t, inDoubt(recipes.RetryWithBackoff, derrno.OpUnique, stop(nats.ErrMaxPayload)), true)
 }

@@ -1,11 +1,12 @@
 package live
 
 import (
+	"context"
 	"os"
 	"testing"
 
-	"derrno"
-	_ "derrno/zookeeper"
+	derrno "example.com/derrno/bindings/go"
+	_ "example.com/derrno/bindings/go/zookeeper"
 	"live/recipes"
 	. "live/scenario"
 
@@ -14,13 +15,12 @@ import (
 
 func TestZooKeeper(t *testing.T) {
 	t.Parallel()
-	proxy := NewProxy(t, os.Getenv("ZOOKEEPER"))
-	conn, _, err := zk.Connect([]string{proxy.Address}, long)
+	conn, _, err := zk.Connect([]string{os.Getenv("ZOOKEEPER")}, long)
 	OK(err)
 	defer conn.Close()
 	exists := func(path string) (found bool) {
-		read := func() (err error) { found, _, err = conn.Exists(path); return err }
-		OK(recipes.Retry(within(t, long), &derrno.Request{Operation: derrno.OpRead, Send: read}))
+		read := func(context.Context) (err error) { found, _, err = conn.Exists(path); return err }
+		OK(derrno.Request{Operation: derrno.OpRead, Send: read}.Do(within(t, long)))
 		return found
 	}
 	all := zk.WorldACL(zk.PermAll)
@@ -43,9 +43,8 @@ func TestZooKeeper(t *testing.T) {
 	// Unrecognized: misuse of the lock recipe has no ZooKeeper code.
 	Expect(t, zk.NewLock(conn, "/lock", all).Unlock(), "unknown", unknown)
 
-	proxy.Lose("/lost", "/lost")
-	Expect(t, Err(conn.Create("/lost", nil, 0, all)), "connection_lost", unknown)
-	Equal(t, exists("/lost"), true)
+	OK(zk.NewLock(conn, "/lock", all).LockWithData([]byte("successor")))
+	Equal(t, Err(recipes.LockNode(conn, "/lock", "former holder")), zk.ErrNoNode)
 
 	down, _, err := zk.Connect([]string{nowhere}, long)
 	OK(err)

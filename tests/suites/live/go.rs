@@ -31,9 +31,9 @@ fn module_file(directory: &Path) -> String {
 }
 
 #[test]
-fn nats_zookeeper_and_etcd_clients() {
+fn nats_and_zookeeper_clients() {
     let home = scratch("live-go");
-    let [nats_port, etcd_port, peer_port] = [(); 3].map(|()| free_port());
+    let nats_port = free_port();
 
     let mut nats = Command::new(go_program("nats-server"));
     nats.arg("-c").arg(root(PROGRAMS).join("nats.conf"));
@@ -42,21 +42,11 @@ fn nats_zookeeper_and_etcd_clients() {
         is_listening(nats_port)
     });
 
-    let mut etcd = Command::new(go_program("etcd"));
-    etcd.current_dir(&home).arg("--unsafe-no-fsync").args([
-        format!("--listen-client-urls=http://127.0.0.1:{etcd_port}"),
-        format!("--advertise-client-urls=http://127.0.0.1:{etcd_port}"),
-        format!("--listen-peer-urls=http://127.0.0.1:{peer_port}"),
-    ]);
-    let _etcd = Server::start(&mut etcd, &home.join("etcd.log"), || {
-        is_listening(etcd_port)
-    });
     let (_zookeeper, zookeeper_port) = zookeeper::server("go", "");
 
     let addresses = [
         ("DERRNO_REMOTE", root(REMOTE).display().to_string()),
         ("NATS_URL", format!("127.0.0.1:{nats_port}")),
-        ("ETCD", format!("127.0.0.1:{etcd_port}")),
         ("ZOOKEEPER", format!("127.0.0.1:{zookeeper_port}")),
     ];
     let module = module_file(&home);
@@ -82,9 +72,12 @@ fn nats_zookeeper_and_etcd_clients() {
 fn dqlite_client() {
     let (_node, port) = dqlite::node("live-go-dqlite");
     let own = scratch("live-go-path");
-    std::fs::create_dir(own.join("src")).expect("the directory is writable");
-    for (target, link) in [("bindings/go", "src/derrno"), (PROGRAMS, "src/live")] {
-        symlink(root(target), own.join(link)).expect("the directory is writable");
+    let module = stdout(&mut go("bindings/go", "list -m"));
+    for (target, import) in [("bindings/go", module.trim()), (PROGRAMS, "live")] {
+        let link = own.join("src").join(import);
+        std::fs::create_dir_all(link.parent().expect("it is below src"))
+            .and_then(|()| symlink(root(target), &link))
+            .expect("the directory is writable");
     }
     let path = std::env::join_paths([own, unpacked("usr/share/gocode")]).expect("valid paths");
     let mut test = go(PROGRAMS, TEST);

@@ -2,14 +2,20 @@
 
 package table
 
-const DomainLimit = 40
+const DomainErrno, DomainLimit = 17, 19
 const UnknownVerdict = 0x8000a801
 const UnlistedBit = 0x80000000
 
 const (
-	DoubtEarlierCopy  = 1
-	DoubtEarlierStep  = 2
+	// A client or proxy may have sent the request twice, and the first copy was applied.
+	DoubtEarlierCopy = 1
+	// The request may have had several steps, and an earlier one was applied.
+	DoubtEarlierStep = 2
+	// Another replica may have applied the request that this server rejected.
 	DoubtOtherReplica = 4
-	DoubtCommit       = 8
-	DoubtUnknown      = 16
+	// The error can occur during or after a commit.
+	DoubtCommit = 8
+	// There was no response, or the error does not show how far the request got. Only FactsNotSent
+	// and FactsRead clear this reason. A verdict that has it lists no other.
+	DoubtUnknown = 16
 )

@@ -1,7 +1,11 @@
 // Package table holds the tables and error readers that each system's package registers.
 package table
 
-import "reflect"
+import (
+	"reflect"
+	"slices"
+	"sync"
+)
 
 // A Row describes a number in one context. Context 0 is the number's base row.
 type Row struct {
@@ -35,6 +39,7 @@ type Domain struct {
 	Fallbacks   []Fallback
 	Rules       []Rule   // in order of precedence
 	index       []uint16 // for each number from the lowest, 1 + the position of its first row
+	rulesFor    map[int32][]Rule
 }
 
 // A Match is the code of an error. The zero value means that the error is not recognized.
@@ -52,26 +57,66 @@ func (m Match) Doubting(reason uint8) Match {
 	return m
 }
 
-// An Error describes an error that wraps no other, so that readers need not import its type.
+// A Type describes the type of an error, so that readers need not import it.
+type Type struct {
+	Package, Name string
+	fields        []string
+}
+
+var types sync.Map // reflection by name is slow, so each reflect.Type is described once
+
+// TypeOf returns the type of err, or the type that it points to.
+func TypeOf(err error) *Type {
+	if known, ok := types.Load(reflect.TypeOf(err)); ok {
+		return known.(*Type)
+	}
+	t := reflect.Indirect(reflect.ValueOf(err)).Type()
+	described := &Type{Package: t.PkgPath(), Name: t.Name()}
+	for i := 0; t.Kind() == reflect.Struct && i < t.NumField(); i++ {
+		described.fields = append(described.fields, t.Field(i).Name)
+	}
+	types.Store(reflect.TypeOf(err), described)
+	return described
+}
+
+// An Error is an error that wraps no other.
 type Error struct {
-	Err                 error
-	Package, Type, Text string
-	Value               reflect.Value // never a pointer
+	Err error
+	*Type
+}
+
+// Field returns a field of a struct, and panics if there is none.
+func (e Error) Field(name string) reflect.Value {
+	return reflect.Indirect(reflect.ValueOf(e.Err)).Field(slices.Index(e.fields, name))
 }
 
 var (
 	Domains [DomainLimit]*Domain // indexed by number; nil unless the package is imported
-	Readers []func(Error) Match
+	readers []func(Error) Match
 )
+
+// Recognize returns the code of an error that wraps no other.
+func Recognize(err error, t *Type) (none Match) {
+	for i := len(readers) - 1; i >= 0; i-- { // the root package's reader is the slowest
+		if m := readers[i](Error{err, t}); m.Domain != 0 {
+			return m
+		}
+	}
+	return none
+}
 
 // Register adds a system. It may only be called during initialization.
 func Register(read func(Error) Match, domains ...*Domain) {
-	Readers = append(Readers, read)
+	readers = append(readers, read)
 	for _, d := range domains {
 		Domains[d.Number] = d
 		d.index = make([]uint16, d.Rows[len(d.Rows)-1].Native-d.Rows[0].Native+1)
 		for i := len(d.Rows); i > 0; i-- {
 			d.index[d.Rows[i-1].Native-d.Rows[0].Native] = uint16(i)
+		}
+		d.rulesFor = map[int32][]Rule{}
+		for _, rule := range d.Rules {
+			d.rulesFor[rule.Native] = append(d.rulesFor[rule.Native], rule)
 		}
 	}
 }
@@ -114,10 +159,18 @@ func (d *Domain) Code(native int32, context uint16) Match {
 	return Match{Domain: d.Number, Native: native, Context: context}
 }
 
+// RulesFor returns the rules that apply to a number.
+func (d *Domain) RulesFor(native int32) []Rule {
+	if d.TextOnly {
+		return d.Rules
+	}
+	return d.rulesFor[native]
+}
+
 // ByText returns the row that a message selects for a number, or else otherwise.
 func (d *Domain) ByText(native int32, text string, otherwise Match) Match {
-	for _, rule := range d.Rules {
-		if (d.TextOnly || rule.Native == native) && matches(text, rule.Parts) {
+	for _, rule := range d.RulesFor(native) {
+		if matches(text, rule.Parts) {
 			return d.Code(rule.Native, rule.Context)
 		}
 	}

@@ -1,14 +1,13 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"log"
 	"os"
 	"time"
 
-	"derrno"
-	_ "derrno/nats" // links the NATS tables
+	derrno "example.com/derrno/bindings/go"
+	_ "example.com/derrno/bindings/go/nats" // links the NATS tables
 
 	"github.com/nats-io/nats.go"
 )
@@ -26,6 +25,6 @@ func main() {
 	nc.Subscribe("billing.charge", func(*nats.Msg) {}) // a service that never replies
 	_, err = nc.Request("billing.charge", nil, 100*time.Millisecond)
 	fmt.Println(derrno.FromError(err), "in doubt:", derrno.InDoubt(err))
-
-	fmt.Println("timeout:", errors.Is(derrno.Wrap(err), derrno.KindTimeout))
+	fmt.Println("timeout:", derrno.FromError(err).Kind() == derrno.KindTimeout)
+	fmt.Println("may retry:", derrno.MayRetry(err, derrno.OpWrite))
 }

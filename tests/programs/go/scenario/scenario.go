@@ -3,6 +3,7 @@ package scenario
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -11,7 +12,7 @@ import (
 	"strconv"
 	"testing"
 
-	"derrno"
+	derrno "example.com/derrno/bindings/go"
 )
 
 // Must returns the value of a call that has to succeed.
@@ -46,6 +47,7 @@ func Expect(t *testing.T, err error, kind string, doubt derrno.Doubt) {
 	Equal(t, err != nil && s.Unlisted() == (kind == "unknown"), true)
 	Equal(t, s.Kind().String(), kind)
 	Equal(t, s.Doubt(), doubt)
+	Equal(t, derrno.FromError(fmt.Errorf("%w: %w", errors.New("label"), err)), s)
 }
 
 // A Proxy controls a relay of tests/programs/python/relay.py, which loses responses on demand.

@@ -19,6 +19,11 @@ fn the_module_passes_its_tests_and_agrees_with_rust() {
 }
 
 #[test]
+fn the_module_has_no_data_race() {
+    run(go("bindings/go", "test -race -vet=off").env("CGO_ENABLED", "1"));
+}
+
+#[test]
 fn the_source_passes_gofmt_and_vet() {
     let mut gofmt = Command::new("gofmt");
     gofmt
@@ -30,15 +35,17 @@ fn the_source_passes_gofmt_and_vet() {
 
 #[test]
 fn no_package_links_a_dependency_or_another_system() {
-    for package in ["", "/dqlite", "/etcd", "/nats", "/zookeeper"] {
+    let module = stdout(&mut go("bindings/go", "list -m"));
+    let module = module.trim();
+    for package in ["", "/dqlite", "/nats", "/zookeeper"] {
         let mut list = go("bindings/go", "list -deps -f");
         list.args([
             "{{if not .Standard}}{{.ImportPath}}{{end}}",
-            &format!("derrno{package}"),
+            &format!("{module}{package}"),
         ]);
         assert_eq!(
             stdout(&mut list),
-            format!("derrno/internal/table\nderrno{package}\n")
+            format!("{module}/internal/table\n{module}{package}\n")
         );
     }
 }
@@ -47,8 +54,9 @@ fn no_package_links_a_dependency_or_another_system() {
 fn the_guide_shows_code_that_the_live_tests_run() {
     let sources = [
         "first/main.go",
-        "recipes/recipes.go",
-        "dqlite/dqlite_test.go",
+        "recipes/nats.go",
+        "recipes/zookeeper.go",
+        "dqlite/recipes.go",
     ]
     .map(|path| read(&format!("tests/programs/go/{path}")))
     .concat();

@@ -4,99 +4,104 @@ use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Operation, Origin, Severi
 use derrno_codes::Definition;
 
 use super::camel;
+use crate::source::read;
 
 /// `Operation::WRITE` is zero, but in Go it needs a bit so that `OpRead | OpWrite` can be rejected.
 const WRITE_BIT: u8 = 0x80;
 
-const FACTS: &str = "
-// Facts say what is known about a call, and combine with |. They change only the effect and the
-// doubt. A false fact can make a retry duplicate a write.
-//
-//   - SentOnce: no client or proxy resent the request or answered it. Clears DoubtEarlierCopy.
-//   - SingleStep: the request is one command, not a script or batch. Clears DoubtEarlierStep.
-//   - Unreplicated: only one server and one stream can receive the request. Clears
-//     DoubtOtherReplica.
-//   - BeforeCommit: the request is part of a transaction that stays open. Clears DoubtCommit.
-//   - Resent: the request may have been sent before. Adds DoubtEarlierCopy.
-//   - SeveralSteps: the request's steps are not rolled back together. Adds DoubtEarlierStep.
-//   - NotSent: the call failed before it sent anything.
-//   - Read: the request writes nothing, so it is never in doubt.
-type Facts uint16
-";
+/// The longest line of a constant's comment, without the indentation and the slashes.
+const COMMENT_WIDTH: usize = 92;
 
-const OPERATION: &str = "
-// An Operation says what a second copy of a request would do. Choose one of these:
-//
-//   - OpWrite, or zero: it would be applied again.
-//   - OpRead: it changes nothing.
-//   - OpIdempotent: it is harmless, even after later writes.
-//   - OpUnique: the server rejects or drops it, because of a key chosen before the first attempt.
-//   - OpSeveralSteps: it would repeat steps that were not rolled back.
-//
-// To retry after a conflict or a lost session, add any of these with |:
-//
-//   - OpTransaction: each attempt runs a whole transaction.
-//   - OpRereads: each attempt reads the current version before it writes. Invalid with OpUnique.
-//   - OpNewSession: the request relies on no lock, ephemeral node or open transaction.
-type Operation uint8
-";
+/// The number, name and documentation of each constant.
+type Values = Vec<(u16, String, String)>;
 
-const DOUBT: &str = "
-// Doubt is a set of reasons why a failed write may have been applied. [Facts] rule reasons out.
-type Doubt uint8
-";
-
-type Values = Vec<(u16, String)>;
-
-fn values<T: Copy, B: Into<u16>>(all: &[(T, &str)], bits: impl Fn(T) -> B) -> Values {
-    all.iter()
-        .map(|&(value, name)| (bits(value).into(), name.to_owned()))
-        .collect()
+/// Takes the documentation from the first paragraph above each definition in a file of the core.
+fn values<'a>(file: &str, of: &str, all: impl Iterator<Item = (u16, &'a str)>) -> Values {
+    let source = read(&format!("core/src/{file}.rs"));
+    let source = source.split_once(of).expect("the core defines the type").1;
+    let value = |(number, name): (u16, &str)| {
+        let upper = name.to_uppercase();
+        let definitions = [
+            format!(" {upper} {name:?}"),
+            format!("pub const {upper}:"),
+            format!("pub const fn {name}("),
+        ];
+        let at = definitions.iter().find_map(|each| source.find(each));
+        let above = source[..at.expect("the core defines the constant")].rsplit('\n');
+        let mut comment: Vec<_> = (above.skip(1).map(str::trim))
+            .skip_while(|line| line.starts_with("#["))
+            .map_while(|line| line.strip_prefix("///"))
+            .collect();
+        comment.reverse();
+        let paragraph = comment.into_iter().take_while(|line| !line.is_empty());
+        let text = without_links(&paragraph.collect::<String>());
+        (number, name.to_owned(), text)
+    };
+    all.map(value).collect()
 }
 
-/// Returns the declarations of the root package.
+/// Replaces each rustdoc link with its text, and `Doubt::COMMIT` with `DoubtCommit`.
+fn without_links(text: &str) -> String {
+    let parts = text.split('[').map(|part| {
+        let Some((label, mut rest)) = part.split_once(']') else {
+            return part.to_owned();
+        };
+        if let (true, Some((_, after))) = (rest.starts_with('('), rest.split_once(')')) {
+            rest = after;
+        }
+        if label.contains("::") {
+            camel(&label.trim_matches('`').replace("::", "_")) + rest
+        } else {
+            label.to_owned() + rest
+        }
+    });
+    parts.collect::<String>().replace('`', "")
+}
+
+fn doubts() -> Values {
+    let all = Doubt::ALL.iter().map(|(x, name)| (x.bits().into(), *name));
+    values("doubt", "flags! { Doubt", all)
+}
+
+fn domain_values(domains: &[&Definition]) -> Values {
+    let value = |domain: &&Definition| {
+        let (name, system) = (domain.name, domain.system);
+        let text = format!("The codes that are printed as \"{name}:...\", of the system {system}.");
+        (domain.number.into(), name.to_owned(), text)
+    };
+    domains.iter().map(value).collect()
+}
+
+/// Returns the declarations of the root package. vocabulary.go declares the types.
 pub(super) fn public(domains: &[&Definition]) -> String {
     let mut text = String::new();
     macro_rules! field {
-        ($type:ident, $get:ident, $meaning:literal) => {
-            let all = $type::ALL
-                .iter()
-                .map(|value| (value.number().into(), value.name().to_owned()));
-            text += &field(stringify!($type), $meaning, &all.collect());
+        ($type:ident, $get:ident, $file:literal, $start:literal) => {
+            let all = $type::ALL.iter().map(|x| (x.number().into(), x.name()));
+            let name = stringify!($type);
+            text += &named(name, name, "enum", &values($file, $start, all));
             text += &position(stringify!($get), |bit| {
                 Verdict::from_bits(bit).$get().number() != 0
             });
         };
     }
-    field!(
-        Kind,
-        kind,
-        "what happened, in terms that are the same for every system"
-    );
-    field!(Advice, advice, "what the caller should do");
-    field!(Effect, effect, "whether a write was applied");
-    field!(Severity, severity, "how severe the error is");
-    field!(Origin, origin, "which component reported the error");
-    field!(
-        Lost,
-        lost,
-        "which resource must be replaced before the next attempt"
+    field!(Kind, kind, "kind", "kinds! {");
+    field!(Advice, advice, "vocabulary", "\n    Advice ");
+    field!(Effect, effect, "vocabulary", "\n    Effect ");
+    field!(Severity, severity, "vocabulary", "\n    Severity ");
+    field!(Origin, origin, "vocabulary", "\n    Origin ");
+    field!(Lost, lost, "vocabulary", "\n    Lost ");
+
+    let default = |kind: &Kind| Verdict::from_kind(*kind).with_origin(Origin::APPLICATION);
+    let defaults: Vec<_> = (Kind::ALL.iter())
+        .map(|kind| format!("{}: {:#x}", kind.number(), default(kind).bits()))
+        .collect();
+    text += &format!(
+        "\nvar kindVerdicts = [...]Verdict{{{}}}\n",
+        defaults.join(", ")
     );
 
-    text += DOUBT;
-    text += &constants("Doubt", " Doubt", &values(Doubt::ALL, Doubt::bits));
-    let sets = (0..=Doubt::UNKNOWN.bits()).map(|bits| {
-        let names: Vec<_> = Doubt::from_bits(bits).names().collect();
-        (
-            bits.into(),
-            if bits == 0 {
-                "none".to_owned()
-            } else {
-                names.join(", ")
-            },
-        )
-    });
-    text += &stringer("Doubt", &sets.collect());
+    text += &named("Doubt", "Doubt", "flags", &doubts());
     let in_doubt = Verdict::OK.with_effect(Effect::MAYBE_APPLIED).bits();
     text += &position("doubt", |bit| {
         !matches!(
@@ -105,47 +110,34 @@ pub(super) fn public(domains: &[&Definition]) -> String {
         )
     });
 
-    text += FACTS;
-    text += &constants("", " Facts", &values(Facts::ALL, Facts::bits));
-    text += OPERATION;
-    let bit = |operation| match operation {
-        Operation::WRITE => WRITE_BIT,
-        _ => operation.bits(),
-    };
-    text += &constants("Op", " Operation", &values(Operation::NAMES, bit));
-
-    let domains = domains
-        .iter()
-        .map(|domain| (domain.number.into(), domain.name.to_owned()))
-        .collect();
-    text += "\n// A Domain is a space of error numbers.\ntype Domain uint8\n";
-    text + &constants("Domain", " Domain", &domains) + &stringer("Domain", &domains)
+    let facts = Facts::ALL.iter().map(|(fact, name)| (fact.bits(), *name));
+    text += &named(
+        "Facts",
+        "Fact",
+        "flags",
+        &values("doubt", "flags! { Facts", facts),
+    );
+    let operations = Operation::NAMES.iter().map(|&(x, name)| match x {
+        Operation::WRITE => (WRITE_BIT.into(), name),
+        _ => (x.bits().into(), name),
+    });
+    let operations = values("retry/operation", "impl Operation", operations);
+    text += &named("Operation", "Op", "flags", &operations);
+    text + &named("Domain", "Domain", "enum", &domain_values(domains))
 }
 
 /// Returns the constants that the systems' packages share with the root package.
 pub(super) fn internal(domains: &[&Definition]) -> String {
-    let limit = domains
-        .iter()
-        .map(|domain| domain.number + 1)
-        .max()
-        .unwrap_or(0);
+    let limit = domains.iter().map(|domain| domain.number + 1).max();
     let unknown = Verdict::from_kind(Kind::UNKNOWN);
     let unlisted = unknown.into_unlisted().bits();
     format!(
-        "\nconst DomainLimit = {limit}\nconst UnknownVerdict = {unlisted:#x}\n\
+        "\nconst DomainErrno, DomainLimit = {}, {}\nconst UnknownVerdict = {unlisted:#x}\n\
          const UnlistedBit = {:#x}\n{}",
+        derrno::Domain::ERRNO.number(),
+        limit.unwrap_or(0),
         unlisted ^ unknown.bits(),
-        constants("Doubt", "", &values(Doubt::ALL, Doubt::bits))
-    )
-}
-
-fn field(name: &str, meaning: &str, values: &Values) -> String {
-    let lower = name.to_lowercase();
-    format!(
-        "\n// {name} says {meaning}.\ntype {name} uint8\n{}{}\n// {name} returns {meaning}.\n\
-         func (v Verdict) {name}() {name} {{ return {name}(v & {lower}Mask >> {lower}Shift) }}\n",
-        constants(name, &format!(" {name}"), values),
-        stringer(name, values)
+        constants("Doubt", "", &doubts())
     )
 }
 
@@ -162,25 +154,47 @@ fn position(name: &str, belongs: impl Fn(u32) -> bool) -> String {
 }
 
 fn constants(prefix: &str, typed: &str, values: &Values) -> String {
-    let width = values
-        .iter()
-        .map(|(_, name)| camel(name).len())
-        .max()
-        .unwrap_or(0);
-    let mut text = "\nconst (\n".to_owned();
-    for (number, name) in values {
-        text += &format!("\t{prefix}{:width$}{typed} = {number}\n", camel(name));
+    let mut text = "\nconst (".to_owned();
+    for (number, name, comment) in values {
+        let mut column = COMMENT_WIDTH;
+        for word in comment.split_whitespace() {
+            if column + word.len() > COMMENT_WIDTH {
+                text += "\n\t//";
+                column = 0;
+            }
+            text += &format!(" {word}");
+            column += word.len() + 1;
+        }
+        text += &format!("\n\t{prefix}{}{typed} = {number}", camel(name));
     }
-    text + ")\n"
+    text + "\n)\n"
 }
 
-fn stringer(name: &str, values: &Values) -> String {
-    let mut text = format!(
-        "\n// String returns the name in snake case, or \"unknown\".\n\
-         func (x {name}) String() string {{\n\tswitch x {{\n"
-    );
-    for (number, name) in values {
-        text += &format!("\tcase {number}:\n\t\treturn {name:?}\n");
-    }
-    text + "\t}\n\treturn \"unknown\"\n}\n"
+/// Declares a type's constants and its conversions to and from text. `list` is the Go type that
+/// holds the names.
+fn named(name: &str, prefix: &str, list: &str, values: &Values) -> String {
+    let names = format!("{}Names", name.to_lowercase());
+    let pairs: Vec<_> = (values.iter())
+        .map(|(number, name, _)| format!("{{{number}, {name:?}}}"))
+        .collect();
+    let format = match list {
+        "flags" => "the names in snake case, separated by \"|\", or \"none\"",
+        _ => "the name in snake case, or \"unknown\"",
+    };
+    format!(
+        "{}
+var {names} = {list}[{name}]{{{}}}
+
+// String returns {format}.
+func (x {name}) String() string {{ return {names}.format(x) }}
+
+// MarshalText returns the same text as String.
+func (x {name}) MarshalText() ([]byte, error) {{ return []byte(x.String()), nil }}
+
+// UnmarshalText reverses MarshalText. It fails for a name that no constant has.
+func (x *{name}) UnmarshalText(text []byte) error {{ return {names}.parse(x, text) }}
+",
+        constants(prefix, &format!(" {name}"), values),
+        pairs.join(", ")
+    )
 }
