@@ -118,7 +118,7 @@ def stall_connects(cell):
     return lambda: any(relay.stalled_connects() for relay in cell.relays)
 
 
-def refuse_connects(cell):
+def refuse_connects(cell, seconds=0):
     """Refuses the stalled connects when TCP repeats them, and then accepts connections again."""
 
     def has_no_stalled_connect():
@@ -127,7 +127,7 @@ def refuse_connects(cell):
         return not any(f":{relay.port:04X} {SYN_SENT} " in sockets for relay in cell.relays)
 
     with cell.rejecting():
-        within(GRACE, cell.has_answered)
+        within(seconds + GRACE, cell.has_answered)
         observe(cell, "connects are refused", has_no_stalled_connect)
 
 
@@ -168,6 +168,17 @@ def down(cell):
     observe(cell, "the client has dialed", has_dialed)
     refuse_connects(cell)
     cell.finish(plain_too="down" not in hidden)
+
+
+@fault
+def long_outage(cell):
+    has_dialed = stall_connects(cell)
+    if cell.backend.reconnects_when_idle:
+        observe(cell, "the client has noticed", has_dialed)
+    cell.begin()
+    observe(cell, "the client has dialed or stopped", lambda: has_dialed() or cell.has_answered())
+    refuse_connects(cell, cell.backend.short_timeout_ms / 1000)
+    cell.finish()
 
 
 @fault

@@ -65,7 +65,7 @@ class Backend:
     reconnects_when_idle = False
     short_timeout_ms = 2000
     # The faults that a client only notices through its timeout. All others get a long timeout.
-    needs_timeout = ("request_lost", "request_late", "reply_lost")
+    needs_timeout = ("long_outage", "request_lost", "request_late", "reply_lost")
     processes = 3  # for each client
     absent = {}  # the reason for each fault that does not exist, as a clause
 
