@@ -59,8 +59,8 @@ class Client:
         """Retries an operation until it succeeds, and returns its output. A write may be applied
         more than once.
 
-        In pyfluss and fluss-rs 1.0.0, a write stalls if a leader change makes the client forget the
-        table. A stalled write is therefore retried on a new connection.
+        In pyfluss and fluss-rs 1.0.0, a write stalls if the client reads the metadata during a
+        leader change. A stalled write is therefore retried on a new connection.
         """
 
         def attempt():
