@@ -1,28 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The adapter for libpq.
+// The adapter for libpq 14 or later. This is the body of a retry loop:
 //
-//     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "UPDATE ...") : NULL;
-//     struct derrno_status code = derrno_from_libpq(conn, result);
-//     PQclear(result);
+//     if (derrno_libpq_ready(conn, &retry)) {
+//         int sent = PQsendQuery(conn, "UPDATE ...");
+//         derrno_retry_report(&retry, derrno_libpq_wait(conn, sent, 5000, NULL));
+//     } else {
+//         derrno_retry_report_unsent(&retry, derrno_from_libpq(conn, NULL));
+//     }
 //
-// A whole transaction can be treated as one request, with the option DERRNO_OP_TRANSACTION:
+// PQexec() has no timeout. If that is acceptable, pass its result to derrno_from_libpq(), or to
+// derrno_libpq_end() if it is the last statement after a BEGIN.
 //
-//     const char *sql = "BEGIN; UPDATE ...; UPDATE ...";
-//     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, sql) : NULL;
-//     struct derrno_status code = derrno_libpq_end(conn, result);
-//     PQclear(result);
-//
-// If you send COMMIT yourself, use derrno_from_libpq_commit() for the COMMIT and
-// derrno_from_libpq_before_commit() for the preceding statements.
-//
-// CALL, DO, statements with CONCURRENTLY and queries that contain a COMMIT keep what they have
-// already committed. For those, add DERRNO_FACT_SEVERAL_STEPS with derrno_with_facts().
+// CALL, DO, statements with CONCURRENTLY, and queries or pipelines that continue after a COMMIT
+// keep what they have already committed. A write to a foreign table (postgres_fdw) commits before
+// the local transaction, which can still fail. All of these are DERRNO_OP_SEVERAL_STEPS.
 #ifndef DERRNO_CLIENT_LIBPQ_H
 #define DERRNO_CLIENT_LIBPQ_H
 
 #include <derrno/sqlstate.h>
+#include <errno.h>
 #include <string.h>
+#include <time.h>
+
+#ifdef _WIN32
+#include <winsock2.h>
+#define DERRNO_LIBPQ_POLL_ WSAPoll
+#else
+#include <poll.h>
+#define DERRNO_LIBPQ_POLL_ poll
+#endif
 
 #ifndef LIBPQ_FE_H
 #include <libpq-fe.h>
@@ -50,13 +57,30 @@ static inline struct derrno_status derrno_libpq_refused_(const PGconn *conn) {
     return derrno_libpq_code_(DERRNO_SQLSTATE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION);
 }
 
+// Returns the status for a request whose end has not been seen. Both codes are in doubt.
+static inline struct derrno_status derrno_libpq_unfinished_(const PGconn *conn) {
+    return derrno_libpq_code_(PQstatus(conn) == CONNECTION_OK ? -1
+                                                              : DERRNO_SQLSTATE_CONNECTION_FAILURE);
+}
+
+// Returns whether the last request has ended without an error. The server acknowledges a statement
+// before it commits, so a result alone does not show this. In a pipeline, libpq forgets an error
+// when it moves on to the next result.
+static inline bool derrno_libpq_ended_well_(const PGconn *conn) {
+    return PQstatus(conn) == CONNECTION_OK && PQtransactionStatus(conn) != PQTRANS_ACTIVE &&
+           PQpipelineStatus(conn) == PQ_PIPELINE_OFF && *PQerrorMessage(conn) == '\0';
+}
+
 // Returns a code that describes the connection's state after a call that returned no PGresult.
 static inline struct derrno_status derrno_libpq_connection_(const PGconn *conn) {
     if (conn == DERRNO_NULL_) return derrno_libpq_code_(-1);
+    if (PQtransactionStatus(conn) == PQTRANS_INTRANS) { // its statements may yet be committed
+        return derrno_with_facts(derrno_libpq_code_(DERRNO_SQLSTATE_ACTIVE_SQL_TRANSACTION),
+                                 DERRNO_FACT_SEVERAL_STEPS);
+    }
     if (PQstatus(conn) == CONNECTION_OK) {
-        const bool idle =
-            PQtransactionStatus(conn) != PQTRANS_ACTIVE && *PQerrorMessage(conn) == '\0';
-        return derrno_libpq_code_(idle ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
+        return derrno_libpq_code_(
+            derrno_libpq_ended_well_(conn) ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
     }
     // The server reports its version when it accepts a connection.
     if (PQparameterStatus(conn, "server_version") == DERRNO_NULL_)
@@ -79,42 +103,115 @@ static inline struct derrno_status derrno_libpq_not_committed_(void) {
                                DERRNO_SQLSTATE_CONTEXT_AT_COMMIT);
 }
 
-// Returns the status for a result. If the connection broke during the statement, the code is 08006,
-// which is in doubt.
-//
-// A transaction that ended with the command tag ROLLBACK maps to 25P02, because the server also
-// responds with that tag to a COMMIT of a failed transaction.
-//
-// Intermediate results (the start of a COPY, or a row in single-row mode) are classified as in
-// doubt. Pass the statement's final result instead.
-//
-// If `result` is NULL, the code describes the state of the connection, so call this function before
-// using `conn` again. The code is then a success only if the connection is open, has no error and
-// has no query in progress.
-static inline struct derrno_status derrno_from_libpq(const PGconn *conn, PGresult *result) {
+static inline struct derrno_status derrno_libpq_result_(const PGconn *conn, PGresult *result,
+                                                        bool ended_well) {
     const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
     const ExecStatusType status = PQresultStatus(result);
-    if (result == DERRNO_NULL_) return derrno_libpq_connection_(conn);
     if (state != DERRNO_NULL_) {
         const struct derrno_status code =
             derrno_from_sqlstate(state, PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED),
                                  PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY));
         return status == PGRES_FATAL_ERROR ? derrno_failure_(code) : code;
     }
-    if (status == PGRES_FATAL_ERROR || status == PGRES_BAD_RESPONSE) {
-        return derrno_libpq_code_(
-            PQstatus(conn) == CONNECTION_OK ? -1 : DERRNO_SQLSTATE_CONNECTION_FAILURE);
-    }
     // An aborted command in a pipeline did not run, because an earlier one failed.
     if (status == PGRES_PIPELINE_ABORTED)
         return derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION);
+    const bool is_complete =
+        status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK || status == PGRES_EMPTY_QUERY;
+    if (!is_complete || !ended_well) return derrno_libpq_unfinished_(conn);
     // ROLLBACK TO SAVEPOINT has the same tag, but leaves the transaction open.
     if (derrno_libpq_rolled_back_(result) && PQtransactionStatus(conn) != PQTRANS_INTRANS)
         return derrno_libpq_not_committed_();
-    const bool finished = status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK ||
-                          status == PGRES_EMPTY_QUERY || status == PGRES_PIPELINE_SYNC ||
-                          status == PGRES_NONFATAL_ERROR;
-    return derrno_libpq_code_(finished ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
+    return derrno_libpq_code_(DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION);
+}
+
+// Returns the status for a result. Call this function before using `conn` for anything else. If the
+// connection broke during the statement, the code is 08006, which is in doubt.
+//
+// A result is a success only once its request has ended, because the commit can still fail. Until
+// PQgetResult() has returned NULL, and always in pipeline mode, a result without an error is in
+// doubt. Use derrno_libpq_wait(), or in an event loop, keep the last result and pass it afterwards.
+//
+// A transaction that ended with the command tag ROLLBACK maps to 25P02, because the server also
+// responds with that tag to a COMMIT of a failed transaction.
+//
+// If `result` is NULL, the code describes the connection. It is then a success only if the
+// connection is open and has no error, query or transaction. A NULL `conn` is never a success.
+static inline struct derrno_status derrno_from_libpq(const PGconn *conn, PGresult *result) {
+    if (result == DERRNO_NULL_) return derrno_libpq_connection_(conn);
+    return derrno_libpq_result_(conn, result, derrno_libpq_ended_well_(conn));
+}
+
+// Waits for the socket, and lets libpq use it. Returns false on a timeout or a broken connection.
+static inline bool derrno_libpq_transfer_(PGconn *conn, int timeout_ms) {
+    const time_t start = time(DERRNO_NULL_); // so that signals cannot prolong the wait forever
+    struct pollfd watched;
+    int ready;
+    if (PQstatus(conn) != CONNECTION_OK) return false;
+    watched.events = PQflush(conn) == 1 ? POLLIN | POLLOUT : POLLIN;
+    watched.fd = PQsocket(conn);
+    if (PQsocket(conn) < 0) return false;
+    do {
+        ready = DERRNO_LIBPQ_POLL_(&watched, 1, timeout_ms);
+    } while (ready < 0 && errno == EINTR &&
+             (timeout_ms < 0 || time(DERRNO_NULL_) - start <= timeout_ms / 1000 + 1));
+    return ready > 0 && PQconsumeInput(conn);
+}
+
+// Reads every result of an asynchronous query or a pipeline, and returns the status of the first
+// error, or a success if there was none. `sent` is the return value of PQsendQuery() or a similar
+// function; for a pipeline, combine those of all calls, including PQpipelineSync(), with &&. An
+// error in a pipeline with several Syncs is in doubt, because each Sync commits separately.
+//
+// If the server is silent for `timeout_ms`, the code is 08006, and derrno_libpq_ready() replaces
+// the connection. A negative timeout never expires. The start of a COPY is in doubt; call this
+// function again after the transfer.
+//
+// Unless `out` is NULL, it receives the first error or else the last statement's result, which you
+// must PQclear(). It receives NULL if no result arrived.
+static inline struct derrno_status derrno_libpq_wait(PGconn *conn, int sent, int timeout_ms,
+                                                     PGresult **out) {
+    PGresult *kept = DERRNO_NULL_;
+    const bool is_pipeline = PQpipelineStatus(conn) != PQ_PIPELINE_OFF;
+    bool failed = false, copying = false, awaits_sync = is_pipeline;
+    int syncs = 0;
+    struct derrno_status code;
+    while (sent && !copying && PQtransactionStatus(conn) == PQTRANS_ACTIVE) {
+        if (PQisBusy(conn)) {
+            if (!derrno_libpq_transfer_(conn, timeout_ms)) break;
+            continue;
+        }
+        PGresult *result = PQgetResult(conn);
+        if (result == DERRNO_NULL_) continue; // the end of one statement
+        const ExecStatusType status = PQresultStatus(result);
+        const bool is_sync = status == PGRES_PIPELINE_SYNC;
+        copying = status == PGRES_COPY_IN || status == PGRES_COPY_OUT || status == PGRES_COPY_BOTH;
+        awaits_sync = is_pipeline && !is_sync;
+        syncs += is_sync;
+        if (failed || is_sync) {
+            PQclear(result);
+        } else {
+            PQclear(kept);
+            kept = result;
+            failed = status == PGRES_FATAL_ERROR || status == PGRES_BAD_RESPONSE;
+        }
+    }
+    if (!sent) {
+        code = derrno_failure_(derrno_libpq_connection_(conn));
+    } else if (copying) {
+        code = derrno_libpq_unfinished_(conn);
+    } else if (PQstatus(conn) != CONNECTION_OK || PQtransactionStatus(conn) == PQTRANS_ACTIVE) {
+        code = derrno_libpq_code_(DERRNO_SQLSTATE_CONNECTION_FAILURE);
+    } else {
+        code = derrno_libpq_result_(conn, kept, !awaits_sync);
+        if (syncs + awaits_sync > 1) code = derrno_with_facts(code, DERRNO_FACT_SEVERAL_STEPS);
+    }
+    if (out == DERRNO_NULL_) {
+        PQclear(kept);
+    } else {
+        *out = kept;
+    }
+    return code;
 }
 
 // Returns the status for the result of COMMIT or COMMIT AND CHAIN. The command tag ROLLBACK always
@@ -140,19 +237,38 @@ static inline struct derrno_status derrno_from_libpq_before_commit(const PGconn 
                : code;
 }
 
-static inline bool derrno_libpq_ready_(PGconn *conn, int operation) {
-    if (PQstatus(conn) != CONNECTION_OK && (operation & DERRNO_OP_NEW_SESSION)) PQreset(conn);
-    return PQstatus(conn) == CONNECTION_OK;
+static inline bool derrno_libpq_ready_(PGconn *conn, int operation, bool lost_leader) {
+    enum { MAX_READS = 1000 }; // a stream of notifications must not hold up the request
+    // The request would be reported as done before its commit, or be moved out of the transaction.
+    if (PQtransactionStatus(conn) == PQTRANS_INTRANS &&
+        (operation & (DERRNO_OP_TRANSACTION | DERRNO_OP_NEW_SESSION)))
+        return false;
+    // libpq notices a closed connection only when it has read everything before the end of file.
+    for (int reads = 0; reads < MAX_READS && PQtransactionStatus(conn) != PQTRANS_ACTIVE; reads++) {
+        if (!derrno_libpq_transfer_(conn, 0)) break;
+    }
+    if ((operation & DERRNO_OP_NEW_SESSION) &&
+        (lost_leader || PQtransactionStatus(conn) != PQTRANS_IDLE))
+        PQreset(conn);
+    return PQstatus(conn) == CONNECTION_OK && PQtransactionStatus(conn) != PQTRANS_ACTIVE;
 }
 
-// Reconnects if necessary, and returns whether the connection is open. A new session does not
-// inherit the old session's settings, LISTEN registrations or prepared statements. If the result is
-// false, derrno_from_libpq(conn, NULL) returns the reason.
+// Returns whether a request can be sent. If not, derrno_from_libpq(conn, NULL) returns the reason.
+// Call it once, at the start of each attempt or verification. `retry` points to the request's
+// struct derrno_retry, and is evaluated twice.
 //
-// `retry` points to the request's struct derrno_retry. The macro reconnects only if the operation
-// has DERRNO_OP_NEW_SESSION, so that a statement never runs outside its transaction or without its
-// locks. This is a macro so that the rest of this header works without the retry loop.
-#define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->operation_)
+// If the operation has DERRNO_OP_NEW_SESSION, this macro replaces a connection that is closed, has
+// unread results or an aborted transaction, or may no longer lead to the primary. That blocks for
+// up to `connect_timeout` per host; list the hosts with `target_session_attrs=read-write`. A new
+// session has no settings, LISTEN registrations or prepared statements, and is not in pipeline or
+// nonblocking mode, so set those after this call.
+//
+// If a transaction is already open, and the operation has DERRNO_OP_TRANSACTION or
+// DERRNO_OP_NEW_SESSION, the result is false and the reason is 25001.
+//
+// This is a macro so that the rest of this header works without the retry loop.
+#define derrno_libpq_ready(conn, retry) \
+    derrno_libpq_ready_(conn, (retry)->operation_, derrno_retry_lost_leader(retry))
 
 // Ends a transaction, given the `result` of its last statement. Sends COMMIT if that statement
 // succeeded, and ROLLBACK otherwise. Returns the code of the failed statement or of the COMMIT. Do

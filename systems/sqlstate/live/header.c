@@ -55,6 +55,91 @@ static PGconn *ended(const char *first) {
     return conn;
 }
 
+static int start(PGconn *conn, const char *sql) {
+    return PQsendQueryParams(conn, sql, 0, NULL, NULL, NULL, NULL, 0);
+}
+
+// Reports a request, and the number of rows that it left in the table `child`.
+static void report_rows(const char *what, struct derrno_status code) {
+    PGresult *result = run(admin, "DELETE FROM child");
+    char text[200];
+    snprintf(text, sizeof text, "%s, %s stored", what, PQcmdTuples(result));
+    report(text, code);
+    PQclear(result);
+}
+
+static void asynchronous_calls(void) {
+    const char *good = "INSERT INTO child VALUES (1)", *bad = "INSERT INTO child VALUES (99)";
+    PGconn *conn = connect_as("derrno", "postgres", NULL);
+    PQclear(run(conn, "CREATE TABLE child (n int REFERENCES log (n) INITIALLY DEFERRED)"));
+    for (int commits = 0; commits < 2; commits++) {
+        start(conn, commits ? good : bad);
+        PGresult *first = PQgetResult(conn), *rest;
+        report("the first result", derrno_from_libpq(conn, first));
+        while ((rest = PQgetResult(conn)) != NULL) PQclear(rest);
+        report_rows("the same after the last", derrno_from_libpq(conn, first));
+        PQclear(first);
+    }
+    report_rows("waiting for a failed commit", derrno_libpq_wait(conn, start(conn, bad), -1, NULL));
+    report("waiting for nothing", derrno_libpq_wait(conn, 1, -1, NULL));
+    int sent = start(conn, "COPY child FROM STDIN");
+    report("waiting for a COPY", derrno_libpq_wait(conn, sent, -1, NULL));
+    sent = PQputCopyData(conn, "1\n", 2) == 1 && PQputCopyEnd(conn, NULL) == 1;
+    PGresult *result;
+    report_rows("waiting for its end", derrno_libpq_wait(conn, sent, -1, &result));
+    puts(PQcmdStatus(result));
+    PQclear(result);
+
+    // Each letter is a step: a good or a bad insert, an error, a Sync, or a flush without a Sync.
+    static const char *const pipelines[] = {"ggS", "gbS", "geS", "egS", "gSeS", "eSgS", "gf"};
+    for (size_t i = 0; i < sizeof pipelines / sizeof *pipelines; i++) {
+        sent = PQenterPipelineMode(conn);
+        for (const char *step = pipelines[i]; sent && *step; step++) {
+            sent = *step == 'S'   ? PQpipelineSync(conn)
+                   : *step == 'f' ? PQsendFlushRequest(conn)
+                                  : start(conn, *step == 'g' ? good : *step == 'b' ? bad : "SELEC");
+        }
+        report_rows(pipelines[i], derrno_libpq_wait(conn, sent, -1, NULL));
+    }
+    PQreset(conn);
+    report("a timeout", derrno_libpq_wait(conn, start(conn, "SELECT pg_sleep(600)"), 1, NULL));
+    report("the next request", derrno_libpq_wait(conn, start(conn, good), -1, NULL));
+    PQfinish(conn);
+}
+
+// Inserts a row in the documented loop, and closes the connection.
+static void insert_on(const char *what, PGconn *conn) {
+    struct derrno_retry retry;
+    DERRNO_RETRY(&retry, .timeout_ms = 60000,
+                 .operation = DERRNO_OP_TRANSACTION | DERRNO_OP_NEW_SESSION) {
+        if (derrno_libpq_ready(conn, &retry)) {
+            const int sent = start(conn, "INSERT INTO child VALUES (1)");
+            derrno_retry_report(&retry, derrno_libpq_wait(conn, sent, -1, NULL));
+        } else {
+            derrno_retry_report_unsent(&retry, derrno_from_libpq(conn, NULL));
+        }
+    }
+    PQfinish(conn);
+    char text[300];
+    derrno_retry_format(text, sizeof text, &retry);
+    PGresult *result = run(admin, "DELETE FROM child");
+    printf("%s, %s stored: %s\n", what, PQcmdTuples(result), text);
+    PQclear(result);
+}
+
+static PGconn *after(const char *sql) {
+    PGconn *conn = connect_as("derrno", "postgres", NULL);
+    PQclear(PQexec(conn, sql));
+    return conn;
+}
+
+static void unusable_connections(void) {
+    insert_on("a connection that was closed while idle", ended("SELECT 1"));
+    insert_on("a read-only connection", after("SET default_transaction_read_only = on"));
+    insert_on("an aborted transaction", after("BEGIN; SELECT 1 / 0"));
+    insert_on("an open transaction", after("BEGIN"));
+}
+
 int main(int count, char **arguments) {
     snprintf(port, sizeof port, "%s", count > 1 ? arguments[1] : "");
     admin = connect_as("derrno", "postgres", NULL);
@@ -153,6 +238,8 @@ int main(int count, char **arguments) {
     result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "SELECT 1") : NULL;
     refused("a statement when reconnecting fails", conn);
 
+    asynchronous_calls();
+    unusable_connections();
     PQenterPipelineMode(admin);
     PQsendQueryParams(admin, "SELEC 1", 0, NULL, NULL, NULL, NULL, 0);
     PQsendQueryParams(admin, "SELECT 1", 0, NULL, NULL, NULL, NULL, 0);
