@@ -10,8 +10,6 @@
 #error "curl is not vendored; add it to `derrno vendor`"
 #endif
 // vendor: end
-#include <derrno/errno.h>
-#include <derrno/http.h>
 
 #define DERRNO_DOMAIN_CURL 35
 

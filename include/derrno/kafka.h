@@ -290,8 +290,8 @@ static inline derrno_verdict derrno_kafka_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the status for a delivery report's `err` and its rd_kafka_message_status(). With
-// librdkafka's header at hand, use derrno_from_rdkafka().
+// Returns the status for a delivery report's `err` and its rd_kafka_message_status(). Never add
+// DERRNO_FACT_SENT_ONCE: librdkafka resends after a leader change even with `retries=0`.
 struct derrno_status derrno_from_kafka_delivery(int32_t err, int32_t status);
 
 #ifdef __cplusplus

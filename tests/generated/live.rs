@@ -2,8 +2,6 @@
 
 #[path = "../../systems/coap/live/mod.rs"]
 pub(crate) mod coap;
-#[path = "../../systems/curl/live/mod.rs"]
-pub(crate) mod curl;
 #[path = "../../systems/dqlite/live/mod.rs"]
 pub(crate) mod dqlite;
 #[path = "../../systems/errno/live/mod.rs"]

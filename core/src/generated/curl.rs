@@ -2,16 +2,16 @@
 //! libcurl: the `CURLcode` that a transfer returns, which is also the exit status of `curl`.
 //!
 //! `CURLE_OK` means that a response arrived, whatever its status. A 500 is `CURLE_OK` unless `--fail` turns it into 22.
-//! `derrno_from_curl()` in `derrno/client/curl.h` combines the code and the status.
+//! Classify the response's status in the `http` domain.
 //!
 //! The code alone does not show whether the request was sent. Even a failed connection can be the second one: libcurl
 //! resends a request when a reused connection closes without a response, and it follows redirects if asked to.
-//! `derrno_from_curl()` reads the handle and adds the fact `not_sent` or `resent`. State `sent_once` only if redirects are
+//! State `sent_once` or `not_sent` only if redirects are
 //! off and `CURLOPT_FRESH_CONNECT` is set. An FTP or SFTP transfer with `--quote` or `--ftp-create-dirs` has
 //! `several_steps`.
 //!
 //! For example, a POST fails with 28 after 30 seconds. The server may have stored it, so `curl:28` is `maybe_applied`.
-//! If the connection was never established, the code is `curl:28@1+not_sent`, which is `not_applied` and safe to retry.
+//! If you know that no connection was established, add `not_sent`, which makes it `not_applied` and safe to retry.
 
 use crate::table::parts::*;
 

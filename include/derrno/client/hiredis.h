@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The adapter for hiredis.
+// Reads the server's error from a hiredis reply. hiredis is not in the fault matrix, so this header
+// infers nothing about the connection.
 //
 //     redisReply *reply = redisCommand(redis, "INCR %s", key);
-//     struct derrno_status code = derrno_from_hiredis(redis, reply);
+//     struct derrno_status code = derrno_from_hiredis(reply);
 #ifndef DERRNO_CLIENT_HIREDIS_H
 #define DERRNO_CLIENT_HIREDIS_H
 
@@ -14,7 +15,7 @@
 #endif
 
 // Returns the status for a reply. For an array, such as the reply to EXEC, the first error in the
-// array is used. A NULL reply is never a success. Free the redisContext after a NULL reply;
+// array is used. A NULL reply is always in doubt. Free the redisContext after a NULL reply;
 // otherwise, a late reply will be mistaken for the reply to the next command. A nil reply counts as
 // a success. If you use WATCH, check for a nil reply to EXEC yourself, because it means that the
 // transaction was aborted.
@@ -24,25 +25,16 @@
 // MIGRATE, add DERRNO_FACT_SINGLE_STEP with derrno_with_facts(). Add DERRNO_FACT_SEVERAL_STEPS for
 // a pipeline, and for a script that builds errors itself or returns the result of redis.pcall():
 // such errors are indistinguishable from the errors of a single command.
-static inline struct derrno_status derrno_from_hiredis(const redisContext *redis,
-                                                     const redisReply *reply) {
+static inline struct derrno_status derrno_from_hiredis(const redisReply *reply) {
     struct derrno_status code = derrno_from_native(DERRNO_DOMAIN_HIREDIS, 0);
     size_t i;
-    if (reply == DERRNO_NULL_) {
-        if (redis == DERRNO_NULL_ || redis->err == 0) return derrno_no_response();
-        code.native = redis->err;
-        if (redis->flags & REDIS_CONNECTED) return code;
-        if (redis->err == REDIS_ERR_IO) {
-            code = derrno_with_context(code, DERRNO_HIREDIS_CONTEXT_CONNECT);
-        }
-        return derrno_with_facts(code, DERRNO_FACT_NOT_SENT);
-    }
+    if (reply == DERRNO_NULL_) return derrno_no_response();
     if (reply->type == REDIS_REPLY_ERROR) {
         code.table_domain = DERRNO_DOMAIN_REDIS; // in this domain, 0 is an unknown error
         return derrno_failure_(derrno_with_text(code, reply->str, DERRNO_CAST(size_t, reply->len)));
     }
     for (i = 0; reply->type == REDIS_REPLY_ARRAY && i < reply->elements; i++) {
-        const struct derrno_status element = derrno_from_hiredis(redis, reply->element[i]);
+        const struct derrno_status element = derrno_from_hiredis(reply->element[i]);
         // Redis has no rollback, so the rest of the transaction or script has run.
         if (!derrno_succeeded(element))
             return derrno_with_facts(element, DERRNO_FACT_SEVERAL_STEPS);

@@ -3,7 +3,8 @@
 //
 // This shows how librdkafka and the adapter report a code. The mock cannot show whether a real
 // broker stores the record, so this program prints no `effect` lines.
-#include <derrno/client/rdkafka.h>
+#include <derrno/kafka.h>
+#include <librdkafka/rdkafka.h>
 #include <librdkafka/rdkafka_mock.h>
 #include <stdarg.h>
 #include <stdbool.h>
@@ -41,13 +42,6 @@ static void delivered(rd_kafka_t *rk, const rd_kafka_message_t *message, void *o
     report->err = message->err;
     report->status = rd_kafka_message_status(message);
     report->done = true;
-    // The adapter must derive the same code from the message.
-    struct derrno_status read = derrno_from_rdkafka(message),
-                       reported = derrno_from_kafka_delivery(report->err, report->status);
-    must("the header", read.table_domain == reported.table_domain &&
-                           read.native == reported.native &&
-                           read.context == reported.context &&
-                           read.facts == reported.facts);
 #ifndef DERRNO_VENDORED // the vendored source does not include derrno_find()
     // If this librdkafka version has a name for the code, derrno must resolve that name to the same
     // code.

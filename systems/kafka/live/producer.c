@@ -3,7 +3,8 @@
 //
 // Each input line has the form `TOPIC PARTITION TIMESTAMP VALUE`. The program produces that record
 // and prints the resulting code.
-#include <derrno/client/rdkafka.h>
+#include <derrno/kafka.h>
+#include <librdkafka/rdkafka.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +18,7 @@ static void print_code(struct derrno_status code) {
 
 static void delivered(rd_kafka_t *producer, const rd_kafka_message_t *message, void *opaque) {
     (void)producer, (void)opaque;
-    print_code(derrno_from_rdkafka(message));
+    print_code(derrno_from_kafka_delivery(message->err, rd_kafka_message_status(message)));
 }
 
 static int fail(const char *why) {

@@ -25,7 +25,8 @@ static struct derrno_status ask(redisContext *redis, int single, const char *for
     va_start(arguments, format);
     redisReply *reply = redisvCommand(redis, format, arguments);
     va_end(arguments);
-    struct derrno_status code = derrno_from_hiredis(redis, reply);
+    struct derrno_status code =
+        reply ? derrno_from_hiredis(reply) : derrno_from_native(DERRNO_DOMAIN_HIREDIS, redis->err);
     if (single && derrno_doubt(derrno_classify(code)) & DERRNO_DOUBT_EARLIER_STEP)
         code = derrno_with_facts(code, DERRNO_FACT_SINGLE_STEP);
     if (reply != NULL) freeReplyObject(reply);
@@ -190,17 +191,17 @@ static void a_long_script(redisContext *redis) {
     must(redis, "SCRIPT KILL");
     void *reply = NULL;
     redisGetReply(busy, &reply);
-    show("the script was stopped", derrno_from_hiredis(busy, reply));
+    show("the script was stopped", derrno_from_hiredis(reply));
     freeReplyObject(reply);
     redisFree(busy);
     show("no script to stop", ask(redis, 1, "SCRIPT KILL"));
 }
 
-// Provokes connection errors, both from redisConnect() and from a command on the failed context.
 static void nobody_listens(void) {
     redisContext *redis = redisConnect("127.0.0.1", 1);
-    show("connection refused", derrno_from_hiredis(redis, NULL));
-    show("a command after a refused connection", ask(redis, 1, "SET fifteen 1"));
+    struct derrno_status code = derrno_from_native(DERRNO_DOMAIN_HIREDIS, redis->err);
+    code = derrno_with_context(code, DERRNO_HIREDIS_CONTEXT_CONNECT);
+    show("connection refused", derrno_with_facts(code, DERRNO_FACT_NOT_SENT));
     redisFree(redis);
 }
 

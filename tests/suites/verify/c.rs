@@ -27,7 +27,7 @@ fn the_error_categories_work_with_boost() {
 #[test]
 fn adapters_never_turn_a_failure_into_a_success() {
     let out = scratch("c-more-adapters");
-    let clients = ["-lcurl", "-lhiredis", "-lpq", "-lrdkafka", "-pthread"];
+    let clients = ["-lhiredis", "-lpq"];
     let libraries = [archive(), clients.map(PathBuf::from).into()].concat();
     let flags = ["-std=gnu11", "-I/usr/include/postgresql"];
     run(&mut Command::new(compile(

@@ -37,9 +37,8 @@ pub(crate) struct Args {
     /// Include the logger and its flash store for firmware; implies --split
     #[arg(long)]
     log: bool,
-    /// Include a client library's adapter and its system: curl, hiredis, libpq, nats, rdkafka,
-    /// sqlite or zookeeper. Other adapters, such as dqlite's, come with their
-    /// system
+    /// Include a client library's adapter and its system: hiredis, libpq, nats, sqlite or
+    /// zookeeper. Other adapters, such as dqlite's, come with their system
     #[arg(long = "client", value_name = "NAME", value_delimiter = ',')]
     clients: Vec<String>,
     /// The platforms to support: posix (the default), windows, cortex_m, freertos, zephyr or

@@ -22,7 +22,6 @@ pub fn systems(domains: &[Definition]) -> BTreeSet<&'static str> {
 pub fn required_systems(system: &str) -> &'static [&'static str] {
     match system {
         "dqlite" | "redis" | "zookeeper" => &["errno"],
-        "curl" => &["errno", "http"],
         _ => &[],
     }
 }
