@@ -2,8 +2,9 @@
 //
 // Each input line contains a subject, a payload and optionally a message ID. A publish that is in
 // doubt is retried only if it has an ID, because the stream then drops a second copy that arrives
-// within its `duplicate_window`, which must be at least the default of two minutes. Without an ID,
-// the publish stays in doubt: even if a read finds nothing, the message may still be on its way.
+// within its `duplicate_window`. Without an ID, the publish stays in doubt: even if a read finds
+// nothing, the message may still be on its way. docs/systems/nats.md lists the limits, including
+// the oldest server whose "duplicate" acknowledgment can be trusted.
 //
 // In a cluster, one server can reject a message that another one stores, so most rejections are in
 // doubt. Pass --single-server if only one server and one stream can receive the message.
@@ -16,8 +17,7 @@
 #include <string.h>
 
 enum { TIMEOUT_MS = 30000 };
-
-static uint32_t facts; // what is true of every request to this server
+enum { DUPLICATE_WINDOW_MS = 120000 }; // must match the stream; this is the server's default
 
 // Only the first connection needs a retry loop. After that, nats.c reconnects automatically.
 static natsConnection *connect_to(const char *url) {
@@ -32,28 +32,15 @@ static natsConnection *connect_to(const char *url) {
     return nc;
 }
 
-// An older server can remember the ID of a message that it did not store, so "duplicate" is not
-// proof. Reads the message back, and returns a code that is in doubt unless it is there.
-static struct derrno_status confirm_duplicate(jsCtx *js, const jsPubAck *ack, const char *id) {
-    natsMsg *stored = NULL;
-    jsErrCode js_error = 0;
-    const char *stored_id = "";
-    natsStatus status = js_GetMsg(&stored, js, ack->Stream, ack->Sequence, NULL, &js_error);
-    struct derrno_status code = derrno_from_nats(status, &js_error);
-    if (status == NATS_OK) {
-        natsMsgHeader_Get(stored, "Nats-Msg-Id", &stored_id);
-        if (strcmp(stored_id, id) != 0) code = derrno_from_nats(NATS_MISMATCH, NULL);
-    }
-    natsMsg_Destroy(stored);
-    return derrno_with_facts(code, DERRNO_FACT_SEVERAL_STEPS);
-}
-
-static void publish(natsConnection *nc, jsCtx *js, const char *subject, const char *text,
-                    const char *id) {
-    jsPubOptions options = {.MaxWait = 1000, .MsgId = id};
+// Pass DERRNO_FACT_RESENT if an earlier call with this ID ended in doubt.
+static enum derrno_outcome publish(natsConnection *nc, jsCtx *js, const char *subject,
+                                   const char *text, const char *id, uint32_t facts) {
+    jsPubOptions options = {.MsgId = id};
+    const bool has_id = id != NULL && id[strspn(id, " \t\r\n")] != '\0'; // a blank ID is no key
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS,
-                 .operation = id ? DERRNO_OP_UNIQUE : DERRNO_OP_WRITE, .facts = facts) {
+    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS, .facts = facts,
+                 .operation = has_id ? DERRNO_OP_UNIQUE : DERRNO_OP_WRITE,
+                 .dedup_window_ms = has_id ? DUPLICATE_WINDOW_MS : 0) {
         // nats.c would buffer the message, and could deliver it after the duplicate window.
         if (natsConnection_IsReconnecting(nc)) {
             derrno_retry_report_unsent(&retry,
@@ -68,8 +55,6 @@ static void publish(natsConnection *nc, jsCtx *js, const char *subject, const ch
         if (status == NATS_OK && ack->Sequence == 0) {
             // nats.c accepts any JSON object as an acknowledgment, even from a plain subscriber.
             code = derrno_from_nats(NATS_ERR, NULL);
-        } else if (status == NATS_OK && ack->Duplicate) {
-            code = confirm_duplicate(js, ack, id);
         }
         jsPubAck_Destroy(ack);
         derrno_retry_report(&retry, code);
@@ -80,10 +65,12 @@ static void publish(natsConnection *nc, jsCtx *js, const char *subject, const ch
     char outcome[200];
     derrno_retry_format(outcome, sizeof outcome, &retry);
     printf("%s: %s\n", subject, outcome);
+    return derrno_retry_outcome(&retry);
 }
 
 int main(int argc, char **argv) {
     char line[1000], subject[200], text[600], id[200];
+    uint32_t facts = 0;
     setvbuf(stdout, NULL, _IOLBF, 0);
     if (argc == 3 && strcmp(argv[2], "--single-server") == 0) {
         facts = DERRNO_FACT_UNREPLICATED;
@@ -92,13 +79,13 @@ int main(int argc, char **argv) {
     }
     natsConnection *nc = connect_to(argv[1]);
     jsCtx *js = NULL;
-    if (natsConnection_JetStream(&js, nc, NULL) != NATS_OK) {
+    if (natsConnection_JetStream(&js, nc, &(jsOptions){.Wait = 1000}) != NATS_OK) {
         return 1;
     }
     while (fgets(line, sizeof line, stdin) != NULL) {
         int words = sscanf(line, "%199s %599s %199s", subject, text, id);
         if (words >= 2) {
-            publish(nc, js, subject, text, words > 2 ? id : NULL);
+            publish(nc, js, subject, text, words > 2 ? id : NULL, facts);
         }
     }
     jsCtx_Destroy(js);

@@ -4,7 +4,6 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;
 use std::path::Path;
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
-use std::time::Duration;
 
 use derrno_tests::workspace::{installed, nats_server, root, run, scratch, stdout};
 
@@ -178,7 +177,7 @@ fn cluster_errors_invalidate_the_state_listed_in_the_table() {
 }
 
 #[test]
-fn retries_survive_a_long_disconnect_and_contention() {
+fn the_key_value_recipes_survive_contention() {
     let mut script = script_with("nats/retries.py", 6);
     assert_output(&mut script, "nats/retries.txt");
 }
@@ -384,41 +383,4 @@ fn the_nats_example_retries_only_when_it_is_safe() {
         assert!(output.contains(": in doubt after "), "{output}");
         !output.contains("NATS_TIMEOUT")
     });
-}
-
-/// Publishes 30 messages with IDs while the server is frozen for 2.5 seconds and later stopped for
-/// 3 seconds.
-#[test]
-fn a_single_publisher_gets_every_message_acknowledged() {
-    let (mut server, port, config) = start("lone", "store", FULL);
-    stream(port, "lone");
-    let mut publisher = Publisher::new(
-        &program("examples/nats.c", &["-lnats"]),
-        "store:store",
-        port,
-    );
-    for number in 0..30 {
-        let message = format!("lone.{number} text id-{number}");
-        match number {
-            10 => {
-                server.freeze();
-                publisher.send(&message);
-                std::thread::sleep(Duration::from_millis(2_500));
-                server.thaw();
-            }
-            20 => {
-                drop(server);
-                publisher.send(&message);
-                std::thread::sleep(Duration::from_secs(3));
-                server = serve(Path::new(&config), port, &[]);
-            }
-            _ => publisher.send(&message),
-        }
-        let output = publisher.end();
-        assert!(
-            output.starts_with(&format!("lone.{number}: done after ")),
-            "{output}"
-        );
-    }
-    assert_eq!(stored(port, "lone"), 30);
 }

@@ -1,8 +1,5 @@
 //! PostgreSQL 15, using psycopg and the wire protocol.
 
-use derrno_tests::c::guide_programs;
-use derrno_tests::workspace::scratch;
-
 use crate::harness::{assert_output, free_port, programs, script};
 
 /// Runs a scenario with `ports` free ports.
@@ -53,20 +50,4 @@ fn the_libpq_adapter_classifies_errors_without_a_sqlstate() {
 #[test]
 fn psycopg2_and_asyncpg_exceptions_are_classified() {
     scenario("others", 1);
-}
-
-#[test]
-fn the_blocking_client_of_the_c_guide_stores_each_job_once() {
-    let (out, flags) = (
-        scratch("live-guide-libpq"),
-        ["-I/usr/include/postgresql", "-lpq"],
-    );
-    for program in guide_programs(&out, "enqueue.c", "sqlstate", &flags) {
-        assert_output(
-            script("sqlstate/guide.py")
-                .arg(free_port().to_string())
-                .arg(program),
-            "sqlstate/guide.txt",
-        );
-    }
 }

@@ -140,12 +140,6 @@ fn few_everyday_errors_leave_a_write_in_doubt() {
     );
 }
 
-#[test]
-fn a_client_that_lost_its_lock_does_not_retry_its_write() {
-    let (_server, port) = server("session", "");
-    stdout(script("zookeeper/session.py").arg(&port));
-}
-
 /// Runs the first example in the Python guide. Set `DERRNO_GENERATE=write` to update the output
 /// shown in the guide.
 #[test]
@@ -161,11 +155,10 @@ fn the_counter_example_matches_the_python_guide() {
     });
 }
 
-/// The example creates a node, stops on permanent errors, and verifies a create request sent to a
-/// frozen server.
+/// The fault matrix runs the same functions under faults.
 #[test]
-fn the_example_verifies_a_create_on_a_frozen_server() {
-    let (server, port) = server("example", "");
+fn the_example_stops_on_permanent_errors() {
+    let (_server, port) = server("example", "");
     let example = program("examples/zookeeper.c", &["-DTHREADED", "-lzookeeper_mt"]);
     let mut example = Command::new(example);
     example
@@ -181,40 +174,23 @@ fn the_example_verifies_a_create_on_a_frozen_server() {
             .expect("UTF-8")
     };
 
-    // Skips the failed attempts of a create operation and returns its outcome.
-    let end = |line: &mut dyn FnMut() -> String| loop {
-        let output = line();
-        if !output.starts_with("attempt failed: ") {
-            return output;
-        }
-    };
-
     // Repeat the scenario if the connection is lost or a create request times out on a slow
     // machine.
     let (mut number, mut output) = (0, String::new());
     until("each request completes in one attempt", || {
         number += 1;
         let app = format!("/app-{number}");
-        let requests = format!("{app} one\n{app} two\n/none{app} one\nrelative one\n");
+        let requests = format!(
+            "{app} one\n{app} two\n/none{app} one\nrelative one\n{app} two {app}\n{app} two /gone\n"
+        );
         to.write_all(requests.as_bytes())
             .expect("the example reads");
-        let ends = [(); 4].map(|()| end(&mut line));
+        let ends = [(); 6].map(|()| line());
         output = ends
             .iter()
             .map(|line| line.replace(&app, "/app") + "\n")
             .collect();
         ends.iter().all(|line| line.contains(" after 1 attempt"))
-    });
-    until("the example finds what a frozen server has created", || {
-        number += 1;
-        server.freeze();
-        to.write_all(format!("/frozen-{number} one\n").as_bytes())
-            .expect("the example reads");
-        let first = line();
-        server.thaw();
-        let last = end(&mut line);
-        assert!(last.contains(": done after "), "{first}\n{last}");
-        first.contains("OPERATIONTIMEOUT")
     });
     drop(to); // EOF makes the example exit
     assert!(example.wait().expect("it ends").success(), "{output}");

@@ -104,16 +104,6 @@ impl Server {
     pub(crate) fn pid(&self) -> u32 {
         self.0.eval("started.pid").parse().expect("a number")
     }
-
-    /// Sends SIGSTOP and waits until every thread has stopped.
-    pub(crate) fn freeze(&self) {
-        self.0.eval("freeze(started.pid)");
-    }
-
-    /// Sends SIGCONT and waits until every thread has resumed.
-    pub(crate) fn thaw(&self) {
-        self.0.eval("thaw(started.pid)");
-    }
 }
 
 impl Drop for Server {
