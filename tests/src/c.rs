@@ -130,10 +130,12 @@ pub fn linked(archive: &Path) -> Vec<String> {
     ]
 }
 
-/// Extracts the code block in docs/C.md whose first comment names `file`, writes it to `out`, and
-/// returns its path.
+/// Extracts the code block in the C guides whose first comment names `file`, writes it to `out`,
+/// and returns its path.
 pub fn guide_file(out: &Path, file: &str) -> PathBuf {
-    let page = read("docs/C.md");
+    let page = ["docs/C.md", "docs/C-REFERENCE.md", "docs/INSTALL.md"]
+        .map(read)
+        .concat();
     let mut blocks = page
         .split("```")
         .skip(1)
@@ -144,13 +146,13 @@ pub fn guide_file(out: &Path, file: &str) -> PathBuf {
         out,
         &[(
             file,
-            block.unwrap_or_else(|| panic!("docs/C.md has no block named {file}")),
+            block.unwrap_or_else(|| panic!("no C guide has a block named {file}")),
         )],
     );
     out.join(file)
 }
 
-/// Builds a program from docs/C.md twice: against the library, and against a vendored copy of
+/// Builds a program from a C guide twice: against the library, and against a vendored copy of
 /// `systems`.
 pub fn guide_programs(out: &Path, file: &str, systems: &str, flags: &[&str]) -> [PathBuf; 2] {
     let source = guide_file(out, file);

@@ -9,7 +9,7 @@ mod sqlite;
 use std::path::PathBuf;
 use std::process::Command;
 
-use derrno_tests::workspace::{library, scratch, stdout};
+use derrno_tests::workspace::{library, scratch, stdout, tool};
 
 use crate::harness::{
     Server, assert_output_for, free_port, is_listening, program, programs, script,
@@ -95,7 +95,13 @@ fn a_transaction_must_restart_from_begin_when_leadership_is_lost() {
 }
 
 #[test]
-fn the_recipes_follow_the_leader_and_reject_a_late_copy() {
+fn the_demo_survives_a_repeated_transaction_and_a_late_join() {
     library();
     three("dqlite/recipe", "live-dqlite-recipe");
+}
+
+#[test]
+fn the_c_tutorial_prints_the_documented_output() {
+    let directory = scratch("live-dqlite-tutorial");
+    stdout(script("dqlite/tutorial.py").arg(tool()).arg(directory));
 }

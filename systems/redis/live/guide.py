@@ -1,4 +1,4 @@
-"""Runs the push.c example from docs/C.md against Redis. Arguments: the server's port and the
+"""Runs examples/event-loop.c against Redis. Arguments: the server's port and the
 compiled program.
 """
 

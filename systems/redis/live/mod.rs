@@ -4,7 +4,6 @@
 
 use std::process::Command;
 
-use derrno_tests::c::guide_programs;
 use derrno_tests::workspace::{self, scratch};
 
 use crate::harness::{Server, assert_output, free_port, is_listening, programs, script};
@@ -38,9 +37,8 @@ fn scenario(mut client: Command) {
 }
 
 #[test]
-fn the_event_loop_of_the_c_guide_stores_each_job_once() {
-    let out = scratch("live-guide-libuv");
-    for program in guide_programs(&out, "push.c", "redis errno", &["-luv"]) {
+fn the_event_loop_example_stores_each_job_once() {
+    for program in programs("examples/event-loop.c", "redis errno --retry", &["-luv"]) {
         let (_server, port) = start("guide", "no");
         assert_output(
             script("redis/guide.py").arg(port.to_string()).arg(program),

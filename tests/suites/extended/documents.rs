@@ -1,4 +1,4 @@
-//! Runs the example programs in docs/C.md and docs/RETRY.md, and `make demo`.
+//! Runs the example programs in docs/C-REFERENCE.md and docs/RETRY.md, and `make demo`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,7 +11,7 @@ use derrno_tests::workspace::{library, python, read, root, run, scratch, stdout}
 #[test]
 fn c_guide_programs_print_the_documented_output() {
     let out = scratch("c-guide");
-    let page = read("docs/C.md");
+    let page = read("docs/C-REFERENCE.md");
     let blocks: Vec<(&str, &str)> = page
         .split("```")
         .skip(1)
@@ -40,9 +40,7 @@ fn c_guide_programs_print_the_documented_output() {
         assert_eq!(stdout(&mut Command::new(program)), output, "{source}");
         count += 1;
     }
-    // These programs are run by the next test, or against real servers by the live tests for
-    // `sqlstate` and `redis`.
-    let named = ["insert.c", "threads.c", "insert.cpp", "enqueue.c", "push.c"];
+    let named = ["insert.cpp"]; // run by the next test
     let programs = blocks
         .iter()
         .filter(|(language, _)| matches!(*language, "c" | "cpp"))
@@ -50,12 +48,12 @@ fn c_guide_programs_print_the_documented_output() {
     assert_eq!(
         programs,
         count + named.len(),
-        "a program in docs/C.md is not run by any test"
+        "a program in docs/C-REFERENCE.md is not run by any test"
     );
 }
 
 #[test]
-fn c_guide_sqlite_programs_store_each_row_once() {
+fn the_cpp_loop_stores_its_row_once() {
     let out = scratch("c-guide-sqlite");
     let sql = |statement: &str| {
         let script = "import sqlite3, sys; print(*sqlite3.connect('jobs.db').execute(sys.argv[1]).fetchone() or ())";
@@ -65,34 +63,17 @@ fn c_guide_sqlite_programs_store_each_row_once() {
                 .args(["-c", script, statement]),
         )
     };
-    for (name, success, rows, second_run) in [
-        ("insert.c", "stored\n", "1\n", "not stored: UNIQUE"),
-        ("threads.c", "40 stored\n", "40\n", "40 stored\n"),
-        (
-            "insert.cpp",
-            "done after 1 attempt\n",
-            "1\n",
-            "failed after 1 attempt",
-        ),
-    ] {
-        for program in guide_programs(&out, name, "dqlite", &["-lsqlite3", "-pthread"]) {
-            let _ = std::fs::remove_file(out.join("jobs.db"));
-            sql("CREATE TABLE jobs (id TEXT PRIMARY KEY)");
-            assert_eq!(
-                stdout(Command::new(&program).current_dir(&out)),
-                success,
-                "{name}"
-            );
-            assert_eq!(sql("SELECT count(*) FROM jobs"), rows, "{name}");
-            let again = Command::new(&program)
-                .current_dir(&out)
-                .output()
-                .expect("it runs");
-            assert!(
-                again.stdout.starts_with(second_run.as_bytes()),
-                "{name}: {again:?}"
-            );
-        }
+    for program in guide_programs(&out, "insert.cpp", "dqlite", &["-lsqlite3"]) {
+        let _ = std::fs::remove_file(out.join("jobs.db"));
+        sql("CREATE TABLE jobs (id TEXT PRIMARY KEY)");
+        let mut insert = Command::new(program);
+        assert_eq!(stdout(insert.current_dir(&out)), "done after 1 attempt\n");
+        let again = insert.output().expect("it runs");
+        assert!(
+            again.stdout.starts_with(b"failed after 1 attempt"),
+            "{again:?}"
+        );
+        assert_eq!(sql("SELECT count(*) FROM jobs"), "1\n");
     }
 }
 
@@ -159,7 +140,9 @@ fn the_demo_and_the_tour_run_against_real_dqlite_nodes() {
             .unwrap_or_else(|| panic!("{table}"))
     };
     assert!(
-        in_doubt("derrno, no key") > 0 && in_doubt("derrno with a key") == 0,
+        in_doubt("derrno, no key") > 0
+            && in_doubt("derrno with a key") == 0
+            && in_doubt("by hand with a key") == 0,
         "{table}"
     );
 

@@ -1,24 +1,24 @@
-//! Tests the C retry loop in an autotools project, and with other C libraries, word sizes and byte
+//! Tests an autotools project, and the C retry loop with other C libraries, word sizes and byte
 //! orders.
 
 use std::process::Command;
 
-use derrno_tests::c::{WARNINGS, guide_file, vendor, vendored};
-use derrno_tests::workspace::{install, python, root, run, scratch, stdout};
+use derrno_tests::c::{WARNINGS, guide_file, vendor, vendored, write};
+use derrno_tests::workspace::{install, root, run, scratch, stdout};
 
 #[test]
 fn the_autotools_project_of_the_c_guide_builds_with_either_provider() {
     let out = scratch("c-guide-autotools");
     let project = out.join("project");
-    for file in ["insert.c", "configure.ac", "Makefile.am"] {
+    let source = "#include <derrno/dqlite.h>\nint main(void) {\n    return \
+        !derrno_in_doubt(derrno_classify(derrno_from_dqlite_client(2, 0, \"\")));\n}\n";
+    write(&project, &[("prog.c", source)]);
+    for file in ["configure.ac", "Makefile.am"] {
         guide_file(&project, file);
     }
     std::fs::create_dir(project.join("third_party")).expect("the directory can be created");
-    std::fs::rename(
-        vendor(&out, "dqlite --retry --client=sqlite"),
-        project.join("third_party/derrno"),
-    )
-    .expect("it can be moved");
+    std::fs::rename(vendor(&out, "dqlite"), project.join("third_party/derrno"))
+        .expect("it can be moved");
     run(Command::new("autoreconf").arg("-i").current_dir(&project));
     install(&out, &["PREFIX=/opt/derrno"]);
     let lib = out.join("opt/derrno/lib");
@@ -35,22 +35,14 @@ fn the_autotools_project_of_the_c_guide_builds_with_either_provider() {
             .env("PKG_CONFIG_PATH", lib.join("pkgconfig"))
             .current_dir(&build));
         run(Command::new("make").current_dir(&build));
-        let needed = stdout(Command::new("readelf").arg("-d").arg(build.join("insert")));
+        let needed = stdout(Command::new("readelf").arg("-d").arg(build.join("prog")));
         assert_eq!(
             needed.contains("libderrno.so"),
             links_the_library,
             "{needed}"
         );
 
-        let create = "import sqlite3; sqlite3.connect('jobs.db').execute('CREATE TABLE jobs (id)')";
-        run(Command::new(python())
-            .args(["-c", create])
-            .current_dir(&build));
-        let mut insert = Command::new(build.join("insert"));
-        assert_eq!(
-            stdout(insert.env("LD_LIBRARY_PATH", &lib).current_dir(&build)),
-            "stored\n"
-        );
+        run(Command::new(build.join("prog")).env("LD_LIBRARY_PATH", &lib));
     }
 }
 

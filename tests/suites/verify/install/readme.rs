@@ -4,7 +4,6 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use derrno_tests::c::guide_file;
 use derrno_tests::workspace::{read, root, stdout, target_path, tool};
 
 use super::{C, CPP, EXPECTED_OUTPUT, write};
@@ -108,6 +107,11 @@ fn each_installation_command_works_in_an_empty_directory() {
                 }
                 temp.shell("rust", CARGO_RUN)
             }
+            "C, vendored (recommended)" => {
+                // `the_c_tutorial_prints_the_documented_output` runs it.
+                assert!(read("docs/C.md").contains(&format!("\n{command}\n")));
+                continue;
+            }
             "C" => {
                 write(&temp.0, &[("c/prog.c", C)]);
                 temp.shell("c", &format!("{REUSE_LIBRARY}{command}"));
@@ -173,33 +177,7 @@ fn each_installation_command_works_in_an_empty_directory() {
         };
         assert_eq!(output, EXPECTED_OUTPUT, "{kind}");
     }
-    assert_eq!(kinds.len(), 8, "{kinds:?}");
-}
-
-/// Runs the shell commands in docs/C.md that install the library and build `insert.c`, first with
-/// the library and then with a vendored copy.
-#[test]
-fn the_commands_of_the_c_tutorial_work() {
-    let temp = TempDir::new("c-tutorial");
-    guide_file(&temp.0, "insert.c");
-    let page = read("docs/C.md");
-    let blocks: Vec<&str> = page
-        .split("```sh\n")
-        .skip(1)
-        .filter_map(|rest| rest.split("```").next())
-        .collect();
-    let [install, build, _lock, vendor] = blocks[..] else {
-        panic!("{blocks:?}")
-    };
-    assert!(
-        temp.shell("", &format!("{REUSE_LIBRARY}{install}{build}"))
-            .ends_with("\nstored\n")
-    );
-
-    let tool = format!("derrno() {{ '{}' \"$@\"; }}", tool().display());
-    let script =
-        format!("{tool}\nrm -r local insert\n{vendor}sqlite3 jobs.db 'DELETE FROM jobs'\n./insert");
-    assert_eq!(temp.shell("", &script).lines().last(), Some("stored"));
+    assert_eq!(kinds.len(), 9, "{kinds:?}");
 }
 
 /// Runs the commands in an example's README, which copy the example out of the repository, and
