@@ -6,8 +6,11 @@ use crate::{Advice, Kind, Verdict};
 const FIRST_LIMIT_MS: u32 = 10;
 /// Enough to exceed every cap.
 const MAX_DOUBLINGS: u32 = 10;
+/// Also the cap under contention, where a long pause only lets newer requests win again.
 const MIN_CAP_MS: u32 = 100;
+/// The most that a request can be late after the server has recovered.
 pub(super) const OUTAGE_CAP_MS: u32 = 1_000;
+/// Higher, because each retry adds to the load that caused the failure.
 const OVERLOAD_CAP_MS: u32 = 10_000;
 
 /// Returns whether the request lost a race with another one, on a server that works.
@@ -20,6 +23,7 @@ pub(super) fn cap(verdict: Verdict, elapsed_ms: u32) -> u32 {
     match verdict.kind() {
         Kind::THROTTLED | Kind::EXHAUSTED => OVERLOAD_CAP_MS,
         _ if is_contention(verdict) => MIN_CAP_MS,
+        // A short outage then delays the request by at most a quarter of its length.
         _ => (elapsed_ms / 4).clamp(MIN_CAP_MS, OUTAGE_CAP_MS),
     }
 }
@@ -36,6 +40,7 @@ pub(super) fn pause(failures: u32, cap: u32, random: u32) -> u32 {
 /// This uses two 16-bit products because a Cortex-M0 has no 64-bit multiplication.
 #[cfg_attr(not(target_pointer_width = "64"), inline(never))]
 pub(super) fn jitter(random: u32, n: u32) -> u32 {
+    // Multiplying by 2^32 / phi moves the low bits to the top. C's `rand` may provide only 15.
     let fraction = random.wrapping_mul(0x9e37_79b1) >> 16;
     (n >> 16) * fraction + (((n & 0xffff) * fraction) >> 16)
 }

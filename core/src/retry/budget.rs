@@ -46,6 +46,7 @@ impl Budget {
         loop {
             let old = self.spent.load(Relaxed);
             let new = change(old);
+            // Successes on a full budget write nothing, so threads do not contend for it.
             if new == old || self.replace(old, new) {
                 return new;
             }

@@ -77,8 +77,8 @@ impl<D: embedded_hal_async::delay::DelayNs, N: FnMut() -> u64> Clock for DelayCl
     }
 
     fn random(&mut self) -> u32 {
-        // The time is mixed in so that requests with the same seed do not all draw the same
-        // numbers.
+        // A linear congruential step. The time is mixed in so that requests with the same seed
+        // draw different numbers. The low bits never depend on the high bits, hence the final xor.
         self.state = self
             .state
             .wrapping_mul(0x2c92_77b5)

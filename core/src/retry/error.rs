@@ -1,5 +1,6 @@
 //! The error that the retry loop returns.
 
+use core::error::Error;
 use core::fmt;
 
 use super::outcome::{Outcome, StopReason};
@@ -7,10 +8,10 @@ use crate::{Doubt, Status};
 
 /// The error of a request that failed or is in doubt.
 ///
-/// To return it as an `io::Error`, use `map_err(io::Error::other)`. An outer loop does not retry
-/// such an error.
+/// If the request failed, the [`source`](Error::source) is the error of the last attempt. If it is
+/// in doubt, the sources print that error but cannot be downcast to it, and end with a [`Doubt`].
+/// Code that searches them therefore cannot mistake the last rejection for the outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RetryError<E> {
     /// Why the loop stopped.
     pub reason: StopReason,
@@ -22,11 +23,20 @@ pub struct RetryError<E> {
     /// The status of the last attempt; `None` if no attempt was made. Its verdict says nothing
     /// about earlier attempts, so use [`in_doubt`](Self::in_doubt) for the outcome.
     pub status: Option<Status>,
-    /// The error of the last attempt; `None` if no attempt was made.
-    pub error: Option<E>,
+    pub(super) last: Option<LastError<E>>,
 }
 
 impl<E> RetryError<E> {
+    /// Returns the error of the last attempt, or `None` if no attempt was made.
+    pub fn last_error(&self) -> Option<&E> {
+        self.last.as_ref().map(|last| &last.0)
+    }
+
+    /// Like [`last_error`](Self::last_error), but discards the outcome.
+    pub fn into_last_error(self) -> Option<E> {
+        self.last.map(|last| last.0)
+    }
+
     /// Returns whether the request may have been applied, taking all attempts into account.
     #[must_use]
     pub fn in_doubt(&self) -> bool {
@@ -55,8 +65,33 @@ impl<E> fmt::Display for RetryError<E> {
     }
 }
 
-impl<E: core::error::Error + 'static> core::error::Error for RetryError<E> {
-    fn source(&self) -> Option<&(dyn core::error::Error + 'static)> {
-        self.error.as_ref().map(|error| error as _)
+impl<E: Error + 'static> Error for RetryError<E> {
+    fn source(&self) -> Option<&(dyn Error + 'static)> {
+        match (&self.last, self.in_doubt()) {
+            (Some(last), true) => Some(last),
+            (None, true) => Some(&self.doubt),
+            (last, false) => Some(&last.as_ref()?.0),
+        }
     }
 }
+
+/// Prints an error and its sources, but hides their types.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct LastError<E>(pub(super) E);
+
+impl<E: Error> fmt::Display for LastError<E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.0)?;
+        core::iter::successors(self.0.source(), |error| (*error).source())
+            .try_for_each(|source| write!(f, ": {source}"))
+    }
+}
+
+impl<E: Error> Error for LastError<E> {
+    fn source(&self) -> Option<&(dyn Error + 'static)> {
+        Some(&Doubt::UNKNOWN)
+    }
+}
+
+/// Marks a chain of errors as in doubt. [`RetryError`] is generic, so it cannot be searched for.
+impl Error for Doubt {}

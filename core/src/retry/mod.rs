@@ -1,22 +1,7 @@
 //! Retries a request until a deadline, and reports whether it is *done*, *failed* or *in doubt*.
 //!
-//! ```
-//! # #[cfg(feature = "std")] {
-//! # use derrno::Status;
-//! # fn get(_: &str) -> Result<u32, Status> { Ok(7) }
-//! use std::time::Duration;
-//!
-//! use derrno::{Operation, retry};
-//!
-//! let value = retry(Duration::from_secs(30), Operation::READ, || get("/config"));
-//! assert_eq!(value.unwrap(), 7);
-//! # }
-//! ```
-//!
 //! You supply a timeout and an [`Operation`], which says what a second copy of the request would
-//! do. All other decisions are based on the error codes. *In doubt* means that the request may have
-//! been applied. The outcome takes all attempts into account: if the first attempt times out and
-//! the second is rejected, the first may still have been applied.
+//! do. The error codes decide the rest. The [`Outcome`] takes all attempts into account.
 //!
 //! `Retry` implements the loop. It requires the `std` feature, or `embedded-hal-async` on a device.
 //! For a guide, see `docs/RETRY.md` in the repository.

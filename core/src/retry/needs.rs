@@ -84,6 +84,7 @@ impl Verdict {
         let needs = BY_ADVICE[index]
             & BY_LOST[self.lost().number() as usize]
             & !when(matches!(self.kind(), Kind::BUSY), TRANSACTION);
+        // `&` rather than `&&`, which would be a branch.
         (needs & LACKS[operation.bits() as usize] == 0) & !self.is_unlisted() & !self.is_ok()
     }
 }

@@ -18,7 +18,8 @@
 #[repr(transparent)]
 pub struct Operation(u8);
 
-// Each operation has a bit of its own, so that a C caller who combines two can be detected.
+// A plain write is zero, so zeroed C options are safe. The other operations have a bit each, so
+// that a C caller who combines two can be detected.
 const OPERATIONS: u8 = 0b1111;
 const TRANSACTION: u8 = 16;
 const REREADS: u8 = 32;

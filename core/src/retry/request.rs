@@ -1,16 +1,9 @@
 //! The state machine for a single request, which combines the safety rules with the backoff.
 
-use super::backoff;
-use super::budget::Budget;
-use super::operation::Operation;
-use super::options::{FOREVER, Failure, Options};
-use super::outcome::{Outcome, StopReason};
 use super::retry_after::NEVER;
 use super::safety::{self, Decision, Event, History, Verification};
-use crate::doubt::{Doubt, Facts};
-use crate::kind::Kind;
-use crate::verdict::Verdict;
-use crate::vocabulary::{Advice, Effect, Lost};
+use super::{Budget, FOREVER, Failure, Operation, Options, Outcome, StopReason, backoff};
+use crate::{Advice, Doubt, Effect, Facts, Kind, Lost, Verdict};
 
 /// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case
 /// the clock steps backward.
@@ -306,12 +299,14 @@ impl Request {
         if self.is_finished() {
             return;
         }
+        // Only the first retry is immediate, so that a repeated "retry now" cannot spin.
         let pause = if verdict.advice() == Advice::RETRY_NOW && self.attempts == 1 {
             self.min_pause_ms
         } else {
             let cap = backoff::cap(verdict, now.wrapping_sub(self.created_at));
             self.pause(self.attempts, cap, now, random)
         };
+        // Up to an eighth is added, so that clients given the same delay do not return together.
         let asked = failure.retry_after_ms.min(MAX_TIMEOUT_MS);
         let pause = pause.max((asked + backoff::jitter(random, asked / 8)).min(MAX_TIMEOUT_MS));
         if failure.retry_after_ms == NEVER {
@@ -347,6 +342,7 @@ impl Request {
             Ok(answer) => (Event::Verified(answer), false),
             Err(verdict) => (
                 Event::ReadFailed(verdict),
+                // Like a whole transaction, a read can be repeated after a conflict.
                 safety::obstacle(self.operation.transaction(), verdict).is_none(),
             ),
         };
@@ -446,6 +442,7 @@ impl Request {
     /// Records what must be replaced. A step that did not reach the server has not shown that the
     /// earlier losses were made good, so `keep_earlier` adds to them.
     fn note_losses(&mut self, verdict: Verdict, keep_earlier: bool) {
+        // A needless lookup is cheap, so every error that a failing leader can cause counts.
         let lost_leader = verdict.advice() == Advice::REFRESH
             || matches!(
                 verdict.kind(),
@@ -478,11 +475,12 @@ impl Request {
             self.set(SHORTENED, true);
             pause = latest.max(self.min_pause_ms);
         }
-        pause.max(1)
+        pause.max(1) // even a loop that fails instantly yields to other tasks
     }
 }
 
-/// Returns the time from `now` to `then`, or 0 if `then` has passed.
+/// Returns the time from `now` to `then`, or 0 if `then` has passed. The clock wraps around, so a
+/// difference of more than half its range is negative.
 const fn until(then: u32, now: u32) -> u32 {
     let left = then.wrapping_sub(now);
     if left > i32::MAX as u32 { 0 } else { left }
@@ -492,4 +490,5 @@ const fn at_most(value: u32, limit: u32) -> u32 {
     if value > limit { limit } else { value }
 }
 
+// ffi/vendor/retry.c has the same layout, and a test compares the two states.
 const _: () = assert!(size_of::<Request>() == 40 && align_of::<Request>() == 4);

@@ -77,6 +77,7 @@ pub fn fauna(body: &[u8]) -> u32 {
 /// ```
 #[must_use]
 pub fn fluss(pressure: f32) -> u32 {
+    // An IEEE 754 float has a sign, an exponent that is biased by 127, and 23 bits of fraction.
     const ONE: u32 = 127 << 23;
     const INFINITE: u32 = 255 << 23;
     // Working on the bits keeps floating-point routines out of firmware.

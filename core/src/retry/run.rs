@@ -6,14 +6,9 @@ use core::ops::RangeInclusive;
 use core::sync::atomic::{AtomicBool, Ordering};
 use core::time::Duration;
 
-use super::budget::Budget;
-use super::clock::Clock;
-use super::error::RetryError;
-use super::operation::Operation;
-use super::options::{FOREVER, Failure, Options, milliseconds};
-use super::outcome::StopReason;
-use super::request::{Request, Step};
-use super::safety::Verification;
+use super::error::LastError;
+use super::{Budget, Clock, FOREVER, Failure, Operation, Options, milliseconds};
+use super::{Request, RetryError, Step, StopReason, Verification};
 use crate::{Effect, Facts, Lost, ToStatus};
 
 /// How often a sleeping loop checks the flag passed to [`Retry::cancel_on`].
@@ -45,25 +40,6 @@ pub fn retry<T, E: ToStatus>(
 }
 
 /// The options for a retry loop. The same value can be reused for any number of requests.
-///
-/// ```
-/// # #[cfg(feature = "std")] {
-/// # fn find_leader() {}
-/// # fn get() -> Result<u32, derrno::Status> { Ok(7) }
-/// use std::time::Duration;
-/// use derrno::Operation;
-/// use derrno::retry::Retry;
-///
-/// let retry = Retry::new(Duration::from_secs(30), Operation::READ.new_session());
-/// let value = retry.run(|attempt| {
-///     if attempt.lost_leader {
-///         find_leader();
-///     }
-///     get()
-/// });
-/// assert_eq!(value.unwrap(), 7);
-/// # }
-/// ```
 ///
 /// The bound `C: Classifier<E>` holds if the error implements [`ToStatus`], or after
 /// [`classify_with`](Self::classify_with). The bounds on `V` hold unless the function passed to
@@ -308,6 +284,7 @@ impl<'a, C, V> Retry<'a, C, V> {
             budget: self.budget,
             cancel_on: self.cancel_on,
         };
+        let sleep = |duration| async move { std::thread::sleep(duration) };
         block_on(retry.run_async(sleep, |attempt| ready(send(attempt))))
     }
 
@@ -425,7 +402,7 @@ impl<'a, C, V> Retry<'a, C, V> {
                         doubt: request.doubt(),
                         attempts: request.attempts(),
                         status: last_status,
-                        error: last_error,
+                        last: last_error.map(LastError),
                     });
                 }
             }
@@ -435,12 +412,6 @@ impl<'a, C, V> Retry<'a, C, V> {
 
 async fn with_unit<T>(future: impl Future<Output = T>) -> (T, ()) {
     (future.await, ())
-}
-
-#[cfg(feature = "std")]
-fn sleep(duration: Duration) -> Ready<()> {
-    std::thread::sleep(duration);
-    ready(())
 }
 
 /// Runs a future that blocks instead of yielding, and so completes on the first poll.

@@ -2,12 +2,8 @@
 //!
 //! tests/suites/default/retry/model.rs checks these rules against every history of a few attempts.
 
-use super::operation::Operation;
-use super::outcome::StopReason;
-use crate::doubt::{Doubt, Facts};
-use crate::kind::Kind;
-use crate::verdict::Verdict;
-use crate::vocabulary::{Advice, Effect, Lost};
+use super::{Operation, StopReason};
+use crate::{Advice, Doubt, Effect, Facts, Kind, Lost, Verdict};
 
 /// The answer to the question of whether a request in doubt was applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -92,6 +88,7 @@ pub(super) const fn decide(
         Event::Failed(verdict) | Event::Unsent(verdict) => {
             let sent = matches!(event, Event::Failed(_));
             history.was_verified = false;
+            // "Call again" and "already applied" describe one call, not an attempt with several.
             if operation.is_one_call() && !verdict.is_unlisted() {
                 match (verdict.advice(), verdict.effect()) {
                     (Advice::CONTINUE, _) => return Decision::Continue,
@@ -127,6 +124,7 @@ pub(super) const fn decide(
             history.was_verified = true;
         }
         Event::OutOfAttempts(reason) => history.obstacle = Some(reason),
+        // An attempt that overran the deadline still gets one verification.
         Event::Deadline if history.was_verified => return Decision::Stop(StopReason::Deadline),
         Event::Deadline if history.obstacle.is_none() => {
             history.obstacle = Some(StopReason::Deadline);

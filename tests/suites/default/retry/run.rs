@@ -305,7 +305,9 @@ fn a_doubtful_rejection_of_the_first_attempt_is_verified() {
     let retry = Retry::new(MINUTE, Operation::UNIQUE);
     let taken = |_| Ok(Verification::<()>::RuledOut);
     let error = retry.verify_with(taken).run(|_| Err(exists)).unwrap_err();
-    assert_eq!((error.in_doubt(), error.error), (false, Some(exists)));
+    assert!(!error.in_doubt());
+    assert_eq!(error.last_error(), Some(&exists));
+    assert_eq!(error.into_last_error(), Some(exists));
 }
 
 #[test]
