@@ -30,12 +30,42 @@ use crate::Status;
 
 impl core::error::Error for Status {}
 
-/// Uses [`errno::from_io`](crate::codes::errno::from_io).
+/// Uses [`errno::from_io`](crate::codes::errno::from_io), but never concludes from an error number
+/// that a write failed: a client can deliver a request, reconnect to resend it, and report only
+/// that it could not open a socket. [`SENT_ONCE`](crate::Facts::SENT_ONCE) rules that out. A
+/// wrapped [`Status`] keeps its verdict.
 #[cfg(all(feature = "std", feature = "errno"))]
 impl crate::ToStatus for std::io::Error {
     fn status(&self) -> Status {
         crate::generated::errno::from_io(self)
     }
+
+    fn verdict(&self) -> crate::Verdict {
+        let verdict = self.status().verdict();
+        if verdict.in_doubt() || wrapped_status(self).is_some() {
+            verdict
+        } else {
+            // This adds the reason but not the fact, which would override `SENT_ONCE`.
+            verdict.given(crate::Facts::RESENT)
+        }
+    }
+}
+
+/// Returns the status that an I/O error wraps, at any depth. It is unknown for a retry loop that
+/// ended in doubt, whatever the kind of the I/O error.
+#[cfg(all(feature = "std", feature = "errno"))]
+pub(crate) fn wrapped_status(error: &std::io::Error) -> Option<Status> {
+    let inner: &(dyn core::error::Error + 'static) = error.get_ref()?;
+    core::iter::successors(Some(inner), |error| (*error).source()).find_map(|error| {
+        if error.is::<crate::Doubt>() {
+            Some(Status::new(crate::Domain::NONE, 0))
+        } else if let Some(status) = error.downcast_ref::<Status>() {
+            Some(*status).filter(|status| !status.is_ok())
+        } else {
+            // The `source` of an I/O error skips the error that it wraps.
+            wrapped_status(error.downcast_ref()?)
+        }
+    })
 }
 
 /// Converts to the closest `std::io::ErrorKind`, or to `Other` if there is none.

@@ -55,7 +55,7 @@ pub const fn from_connect(number: i32) -> Status {
 ///     TcpStream::connect(address).map_err(|error| errno::from_io(&error).with_facts(Facts::NOT_SENT))
 /// }
 ///
-/// assert!(errno::from_io(&std::io::ErrorKind::TimedOut.into()).is(errno::ETIMEDOUT));
+/// assert!(errno::from_io(&std::io::ErrorKind::TimedOut.into()).is(errno::CALLER_TIMEOUT));
 /// ```
 #[cfg(feature = "std")]
 #[must_use]
@@ -70,16 +70,16 @@ pub fn from_io(error: &std::io::Error) -> Status {
             return Status::from_code(code);
         }
     }
-    let inner = error.get_ref();
-    let wrapped = inner.and_then(|inner| inner.downcast_ref::<Status>());
-    if let Some(status) = wrapped.filter(|status| !status.is_ok()) {
-        return *status;
+    if let Some(status) = crate::convert::wrapped_status(error) {
+        return status;
     }
-    if let Some(inner) = inner.and_then(|inner| inner.downcast_ref()) {
+    if let Some(inner) = error.get_ref().and_then(|inner| inner.downcast_ref()) {
         return from_io(inner);
     }
     let code = match error.kind() {
         ErrorKind::UnexpectedEof => NO_RESPONSE,
+        // Without a number, this is a timer such as tokio's, which leaves the connection open.
+        ErrorKind::TimedOut if error.raw_os_error().is_none() => CALLER_TIMEOUT,
         ErrorKind::TimedOut => ETIMEDOUT,
         ErrorKind::ConnectionRefused => ECONNREFUSED,
         ErrorKind::ConnectionReset => ECONNRESET,
