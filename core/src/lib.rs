@@ -40,7 +40,7 @@
 //! | a Fluss or Fauna error | [`codes::fluss::from_client`], [`codes::fauna::from_error`] |
 //! | a PostgreSQL error | [`codes::sqlstate::from_error`] |
 //! | an `io::Error` or an errno value | [`codes::errno::from_io`], [`codes::errno::from_errno`] |
-//! | an error from async-nats, sqlx, reqwest or another Rust client | the `derrno-clients` crate |
+//! | an error from async-nats, zookeeper-client or fluss-rs | the `derrno-clients` crate |
 //! | a number from a system that has no adapter | [`Status::new`], and [`Status::with_text`] if there is a message |
 //! | bytes received from a server | [`wire`] |
 //! | an error enum of your own | `#[derive(ToStatus)]` (feature `derive`) |

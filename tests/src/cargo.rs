@@ -62,19 +62,7 @@ pub fn clients(subcommand: &str) -> Command {
             cargo.env_remove(&name);
         }
     }
-    // Use Debian's librdkafka. Building it takes minutes, and the tests only need its error names.
-    let rdkafka = format!(
-        "target.{}-unknown-linux-gnu.rdkafka.rustc-link-lib=['rdkafka']",
-        std::env::consts::ARCH
-    );
-    cargo.args([
-        subcommand,
-        "-q",
-        "--locked",
-        "--all-features",
-        "--config",
-        &rdkafka,
-    ]);
+    cargo.args([subcommand, "-q", "--locked", "--all-features"]);
     cargo
 }
 

@@ -62,10 +62,11 @@ async fn run(clients: &Clients, name: &str, request: &[&str]) -> Result<()> {
             connection: FlussConnection::new(config).await?,
             writers: Mutex::default(),
         };
-        clients
+        let old = clients
             .lock()
             .unwrap()
             .insert(name.into(), Arc::new(client));
+        std::mem::forget(old); // fluss-rs can spin forever if it is dropped with a queued record
         return Ok(());
     }
     let client = clients.lock().unwrap()[name].clone();

@@ -1,72 +1,45 @@
 //! Stores an order in JetStream exactly once. Usage: `orders ADDRESS ORDER_NUMBER`
 
-use std::process::ExitCode;
 use std::time::Duration;
 
-use async_nats::header::NATS_MESSAGE_ID;
-use async_nats::jetstream::{self, Context, message::PublishMessage, stream::Stream};
-use derrno::{Operation, retry::Retry};
-use derrno_clients::from_error;
-use tokio::time::sleep;
+use async_nats::jetstream::{self, Context, context::PublishError, message::PublishMessage};
+use derrno::retry::{Retry, RetryError};
+use derrno::{Facts, Operation};
+
+/// Stores a message once, and returns its sequence number. The ID can be a UUID.
+pub async fn publish(
+    js: &Context,
+    subject: &str,
+    message: PublishMessage,
+    id: u128,
+    duplicate_window: Duration,
+    facts: Facts,
+) -> Result<u64, RetryError<PublishError>> {
+    let message = message.message_id(id.to_string());
+    Retry::new(duplicate_window / 2, Operation::UNIQUE)
+        .dedup_window(duplicate_window)
+        .facts(facts)
+        .classify_with(derrno_clients::from_error)
+        .run_async(tokio::time::sleep, |_| async {
+            let ack = js.send_publish(subject.to_owned(), message.clone()).await?;
+            Ok(ack.await?.sequence)
+        })
+        .await
+}
 
 #[tokio::main]
-async fn main() -> Result<ExitCode, async_nats::Error> {
-    let arguments: Vec<String> = std::env::args().collect();
-    let [_, address, number] = &arguments[..] else {
+async fn main() -> Result<(), async_nats::Error> {
+    let [_, address, number] = &std::env::args().collect::<Vec<_>>()[..] else {
         return Err("usage: orders ADDRESS ORDER_NUMBER".into());
     };
-    let id = format!("order-{}", number.parse::<u64>()?);
-
-    let client = retry(Operation::READ.new_session())
-        .classify_with(from_error)
-        .run_async(sleep, |_| async_nats::connect(address))
-        .await?;
-    let js = jetstream::new(client);
-    let stream = retry(Operation::IDEMPOTENT)
-        .classify_with(from_error)
-        .run_async(sleep, |_| js.get_or_create_stream("ORDERS"))
-        .await?;
-    Ok(store(&js, &stream, &id).await)
-}
-
-fn retry(operation: Operation) -> Retry<'static> {
-    Retry::new(Duration::from_secs(30), operation)
-}
-
-async fn store(js: &Context, stream: &Stream, id: &str) -> ExitCode {
-    const IN_DOUBT: u8 = 2;
-    let publish = |_| async {
-        let message = PublishMessage::build().message_id(id);
-        let sent = js.send_publish("ORDERS", message.payload("3 apples".into()));
-        sent.await?.await // the second `await` waits for the acknowledgment
-    };
-    let unique = retry(Operation::UNIQUE).classify_with(from_error);
-    match unique.run_async(sleep, publish).await {
-        Ok(ack) if !ack.duplicate || is_stored(stream, ack.sequence, id).await => {
-            println!("{id} is stored as message {}", ack.sequence);
-            ExitCode::SUCCESS
-        }
-        Ok(_) => {
-            eprintln!("{id}: in doubt: the server knows the ID, but did not return the message");
-            IN_DOUBT.into()
-        }
-        Err(error) => {
-            eprintln!("{id}: {error}");
-            if error.in_doubt() {
-                IN_DOUBT.into()
-            } else {
-                ExitCode::FAILURE
-            }
-        }
+    let js = jetstream::new(async_nats::connect(address).await?);
+    let stream = js.get_or_create_stream("ORDERS").await?;
+    let window = stream.cached_info().config.duplicate_window;
+    let order = PublishMessage::build().payload("3 apples".into());
+    match publish(&js, "ORDERS", order, number.parse()?, window, Facts::NONE).await {
+        Ok(sequence) => println!("order {number} is stored as message {sequence}"),
+        Err(error) if error.in_doubt() => Err(format!("the order may be stored: {error}"))?,
+        Err(error) => Err(format!("this run stored nothing: {error}"))?,
     }
-}
-
-/// An older server can remember the ID of a message that it did not store, so read it back.
-async fn is_stored(stream: &Stream, sequence: u64, id: &str) -> bool {
-    let message = retry(Operation::READ)
-        .classify_with(from_error)
-        .run_async(sleep, |_| stream.get_raw_message(sequence))
-        .await;
-    let headers = message.map(|message| message.headers).unwrap_or_default();
-    headers.get(NATS_MESSAGE_ID).map(|value| value.as_str()) == Some(id)
+    Ok(())
 }

@@ -36,9 +36,12 @@ fn async_nats_and_zookeeper_client_errors_are_classified() {
 fn the_tutorial_shows_the_tested_code() {
     for (name, path) in [
         ("orders", "bindings/rust/examples/orders.rs"),
-        ("counter", "bindings/rust/tests/clients/counter.rs"),
+        ("classify", "bindings/rust/tests/clients/classify.rs"),
+        ("plain", "bindings/rust/examples/recipes/plain.rs"),
     ] {
-        let code = format!("```rust\n{}```\n", read(path));
+        let source = read(path);
+        let (_header, code) = source.split_once("\n\n").expect("a module comment");
+        let code = format!("```rust\n{code}```\n");
         block::check("docs/RUST.md", name, &code, str::eq);
     }
 }

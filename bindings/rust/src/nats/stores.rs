@@ -142,7 +142,27 @@ map_errors! {
     }
 }
 
+/// Returns whether `error` prints like a call that failed after a write. A transparent wrapper or
+/// an `Arc` hides that call's type but exposes its source, which describes only the last step. The
+/// text can only add doubt.
+pub(crate) fn hides_earlier_write(error: &dyn std::error::Error) -> bool {
+    let kinds: [&dyn ToString; _] = [
+        &kv::CreateErrorKind::AlreadyExists,
+        &kv::CreateErrorKind::Publish,
+        &kv::CreateErrorKind::Ack,
+        &kv::CreateErrorKind::Other,
+        &object_store::PutErrorKind::ReadChunks,
+        &object_store::PutErrorKind::PurgeOldChunks,
+        &object_store::DeleteErrorKind::Metadata,
+        &object_store::DeleteErrorKind::Chunks,
+    ];
+    let text = error.to_string();
+    kinds
+        .iter()
+        .any(|kind| text.starts_with(&(kind.to_string() + ": ")))
+}
+
 /// Marks the failure of a step that can follow a write by the same call.
-fn after_write(status: impl crate::mapping::Arm) -> Status {
+pub(crate) fn after_write(status: impl crate::mapping::Arm) -> Status {
     status.into_status().with_facts(Facts::SEVERAL_STEPS)
 }

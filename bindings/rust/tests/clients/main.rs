@@ -15,11 +15,14 @@ macro_rules! assert_codes {
     };
 }
 
+mod classify;
+#[path = "../../examples/recipes/counter.rs"]
 mod counter;
 mod errors;
 mod nats;
 mod proxy;
 mod tutorial;
+mod wrapping;
 mod zookeeper;
 
 use std::time::{Duration, Instant};
@@ -36,7 +39,7 @@ async fn check_codes(calls: Vec<(&str, Code, Call<'_>)>) -> Vec<Status> {
     let (mut statuses, mut wrong) = (Vec::new(), Vec::new());
     for (name, code, error) in join_all(calls).await {
         let error = error.unwrap_or_else(|| panic!("{name} succeeded"));
-        let status = derrno_clients::from_dyn::<std::io::Error>(&*error);
+        let status = derrno_clients::from_dyn(&*error).status;
         println!("{status} <- {name}");
         if !status.is(code) {
             wrong.push(format!(

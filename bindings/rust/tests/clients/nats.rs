@@ -161,7 +161,7 @@ async fn every_call_times_out() {
             stream.consumers().try_next(),
             reader.get_info(),
         ]
-        errno::ETIMEDOUT => [message.double_ack()]
+        errno::CALLER_TIMEOUT => [message.double_ack()]
     });
 }
 

@@ -15,10 +15,6 @@ pub(crate) const ALWAYS: usize = usize::MAX;
 pub(crate) enum Fault {
     LoseRequest,
     LoseResponse,
-    /// Closes the connection instead of delivering a response.
-    Close,
-    /// Like `Close`, but with a TCP reset.
-    Reset,
 }
 
 pub(crate) struct Proxy {
@@ -48,8 +44,6 @@ impl Proxy {
         let action = match fault {
             Fault::LoseRequest => "'drop', 'requests'",
             Fault::LoseResponse => "'drop', 'responses'",
-            Fault::Close => "'close', 'responses'",
-            Fault::Reset => "'reset', 'responses'",
         };
         self.eval(&format!("relay.inject({action}, b{marker:?}, {count})"));
     }

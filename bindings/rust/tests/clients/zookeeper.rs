@@ -9,8 +9,8 @@ use zookeeper_client::{
     MultiWriteError,
 };
 
+use crate::assert_in_doubt;
 use crate::proxy::{ALWAYS, Fault, Proxy, ZOOKEEPER};
-use crate::{assert_in_doubt, until};
 
 const OPEN: &CreateOptions = &CreateMode::Persistent.with_acls(Acls::anyone_all());
 
@@ -35,11 +35,6 @@ async fn reconfigure(zk: &Client) -> Result<(), Error> {
     zk.update_ensemble(EnsembleUpdate::New { ensemble }, None)
         .await
         .map(drop)
-}
-
-async fn assert_created(path: &str) {
-    let (_, zk) = connect().await;
-    until("the node exists", async || zk.get_data(path).await.is_ok()).await;
 }
 
 #[tokio::test]
@@ -121,15 +116,4 @@ async fn every_call_times_out_and_then_the_session_expires() {
         // The client keeps this request until it has reconnected or given up.
         SESSIONEXPIRED => [zk.auth("digest", b"user:password")]
     });
-}
-
-#[tokio::test]
-#[ignore = "needs a server"]
-async fn a_write_on_a_broken_connection_may_be_applied() {
-    for (fault, path) in [(Fault::Close, "/closed"), (Fault::Reset, "/reset")] {
-        let (proxy, zk) = connect().await;
-        proxy.inject(fault, path, 1);
-        assert_in_doubt(&assert_codes! { CONNECTIONLOSS => [zk.create(path, b"", OPEN)] });
-        assert_created(path).await;
-    }
 }

@@ -1,21 +1,27 @@
-//! A counter in a key-value store.
+//! A counter in a key-value store. Create its key with the value `{"count": 0}`.
 
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use async_nats::jetstream::kv::{Store, UpdateError};
-use derrno::{Operation, retry::Retry};
-use derrno_clients::{boxed, from_error};
+use async_nats::jetstream::kv::Store;
+use derrno::{Facts, Operation, retry::Retry};
+use derrno_clients::Error;
 
 /// Adds 1 to a counter once. Each worker makes one call at a time, with a new token.
 /// After an error, call it again with the same token.
-pub async fn increment(kv: &Store, key: &str, worker: &str, token: &str) -> Result<()> {
+pub async fn increment(
+    kv: &Store,
+    key: &str,
+    worker: &str,
+    token: &str,
+    facts: Facts,
+) -> Result<()> {
     let attempt = |_| async {
         let result = try_increment(kv, key, worker, token).await;
-        result.map_err(boxed::<UpdateError, _>)
+        result.map_err(Error::boxed)
     };
     Retry::new(Duration::from_secs(120), Operation::IDEMPOTENT.rereads())
-        .classify_with(from_error)
+        .facts(facts)
         .run_async(tokio::time::sleep, attempt)
         .await?;
     Ok(())
