@@ -85,7 +85,12 @@ fn line(row: &Row, constants: &HashMap<(String, i32), String>) -> String {
     } else {
         format!(" | {}", names.join(", "))
     };
-    format!("{} | {}{names}", row.status(), fields.join(" | "))
+    // A status of some domains is printed by its name alone, but log records carry the number.
+    let mut code = format!("{}:{}", row.status().table_domain(), row.native());
+    if row.context_number() != 0 {
+        code += &format!("@{}", row.context_number());
+    }
+    format!("{code} {} | {}{names}", row.name(), fields.join(" | "))
 }
 
 fn current() -> String {
