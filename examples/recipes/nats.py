@@ -6,6 +6,7 @@ import derrno
 
 
 async def publish(js, subject, payload, message_id, window, **options):
+    assert message_id.strip(), "the server ignores an empty ID"
     send = derrno.retry(window / 2, "unique", dedup_window=window, **options)(js.publish)
     return await send(subject, payload, headers={"Nats-Msg-Id": message_id})
 
