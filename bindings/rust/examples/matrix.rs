@@ -26,7 +26,7 @@ const DUPLICATE_WINDOW: Duration = Duration::from_secs(120);
 enum Client {
     Closed,
     Nats(jetstream::Context),
-    ZooKeeper(Session, Option<OwnedLockClient>),
+    ZooKeeper(Box<Session>, Option<OwnedLockClient>),
     /// Leaked, because fluss-rs can spin forever if it is dropped with a queued record.
     Fluss(&'static FlussConnection, Duration),
 }
@@ -83,7 +83,7 @@ async fn open(system: &str, address: &str, limit: Duration) -> Result<Client, Er
                 address: address.into(),
                 connector,
             };
-            Client::ZooKeeper(session, None)
+            Client::ZooKeeper(session.into(), None)
         }
         "fluss" => {
             let config = Config {

@@ -112,8 +112,8 @@ pub fn from_error<E: ClientError>(error: &E) -> Status {
 /// ```
 ///
 /// Rust cannot find your own `ToStatus` types in the chain, or a client's error behind thiserror's
-/// `#[error(transparent)]`. Convert those to an [`Error`] before you wrap them. That conversion also
-/// lets the compiler check the client's version.
+/// `#[error(transparent)]`. Convert those to an [`Error`] before you wrap them. That conversion
+/// also lets the compiler check the client's version.
 #[must_use]
 pub fn from_dyn(error: &(dyn std::error::Error + 'static)) -> Failure {
     find(error).unwrap_or(Failure::new(&UNKNOWN))
