@@ -3,7 +3,10 @@ import java.util.jar.JarFile;
 import org.apache.fluss.exception.*;
 import org.apache.fluss.rpc.protocol.Errors;
 
-/** Prints the codes and exception classes of the Fluss jar on the class path, as `domain,code,fact,value` lines. */
+/**
+ * Prints the codes and exception classes of the Fluss jar on the class path, as
+ * `domain,code,fact,value` lines.
+ */
 public class Ask {
     public static void main(String[] arguments) throws Exception {
         Set<Class<?>> withCode = new HashSet<>();
@@ -15,12 +18,14 @@ public class Ask {
                 print("fluss", error.code(), "repeats", retriable(error.exception().getClass()));
             }
         }
-        try (JarFile jar = new JarFile(Errors.class.getProtectionDomain().getCodeSource().getLocation().getPath())) {
+        try (JarFile jar = new JarFile(
+                Errors.class.getProtectionDomain().getCodeSource().getLocation().getPath())) {
             for (String file : jar.stream().map(entry -> entry.getName()).toList()) {
                 if (file.matches("org/apache/fluss/(server/)?exception/\\w+\\.class")) {
                     Class<?> type = Class.forName(file.replace(".class", "").replace('/', '.'));
                     String parent = type.getSuperclass().getName();
-                    print("fluss_java", type.getName(), "class", parent.startsWith("java.") ? "" : parent);
+                    print("fluss_java", type.getName(), "class",
+                            parent.startsWith("java.") ? "" : parent);
                     if (ApiException.class.isAssignableFrom(type) && !withCode.contains(type)) {
                         print("fluss_java", type.getName(), "repeats", retriable(type));
                     }
