@@ -8,8 +8,10 @@ mod data;
 mod documents;
 mod go;
 mod header;
+mod java;
 mod patterns;
 mod printers;
+pub mod repository;
 pub mod source;
 mod tables;
 mod warnings;
@@ -42,14 +44,17 @@ pub fn generate(root: &Path) -> Result<Files, Problems> {
     let mut files = BTreeMap::new();
     files.extend(patterns::generate(root, &data.domains, &mut problems));
     printers::check(root, &mut problems);
+    let url = repository::url(&source::read("Cargo.toml"), &mut problems);
     if problems.is_empty() {
         files.extend(tables::files(&data, &mut problems));
+        files.extend(java::files(root, &data, &mut problems));
     }
     if !problems.is_empty() {
         return Err(problems);
     }
+    files.extend(repository::moved_to(&url));
     files.extend(header::files(&data));
-    files.extend(go::files(&data));
+    files.extend(go::files(&data, &repository::go_module(&url)));
     files.insert(cpp::PATH.to_owned(), cpp::generate());
     files.extend(
         documents::files(&data.domains)

@@ -1,0 +1,7 @@
+package derrno;
+
+/** Implement this in your own exceptions to give them a status; see {@link Status#of}. */
+public interface Classified {
+    /** Returns the status. A success or {@code null} counts as an unrecognized error. */
+    Status status();
+}
