@@ -37,4 +37,10 @@ connect = export["domains"]["errno"]["contexts"]["CONNECT"]["number"]
 assert classifier.rows["errno", platforms["winsock"]["10061"], connect]["name"] == "ECONNREFUSED"
 assert classifier.classify("pump", 2)["kind"] == "timeout"
 assert classifier.classify("pump", 3)["unlisted"]
+assert classifier.unpack(export["unrecognized"])["doubt"] == {"unknown"}
+assert {"Curator", "go-dqlite"} <= {each["client"] for each in export["resending_clients"]}
+for rule in export["java_exceptions"]:
+    if "domain" in rule:
+        row = classifier.rows[rule["domain"], rule["native"], rule["context"]]
+        assert classifier.unpack(rule["verdict"])["kind"] == row["kind"], rule
 print(len(cases), "cases agree")

@@ -3,6 +3,7 @@
 mod binding;
 #[cfg(feature = "parquet")]
 mod parquet;
+mod vectors;
 
 use std::io::{self, Write};
 
@@ -25,6 +26,8 @@ pub(crate) enum Format {
     Parquet,
     /// A Markdown table
     Markdown,
+    /// Test vectors for a port of derrno, with every verdict and retry decision; takes no filter
+    Vectors,
 }
 
 type Column = (&'static str, fn(&Row) -> Value);
@@ -207,6 +210,11 @@ pub(crate) fn export(format: Format, selection: &Selection, out: &mut impl Write
         Format::Parquet => parquet::export(selection)?,
         #[cfg(not(feature = "parquet"))]
         Format::Parquet => return Err(Failure::missing_feature("parquet")),
+        Format::Vectors if *selection == Selection::default() => vectors::write(out)?,
+        Format::Vectors => {
+            let message = "the vectors cover every built-in domain, and cannot be filtered";
+            return Err(Failure::Usage(message.to_owned()));
+        }
         Format::Markdown => {
             writeln!(out, "| {} |", names.collect::<Vec<_>>().join(" | "))?;
             writeln!(out, "|{}", " --- |".repeat(COLUMNS.len()))?;

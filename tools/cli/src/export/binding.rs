@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 
 use derrno::codes::errno::Platform;
 use derrno::internal::http_fallback;
-use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Origin, Severity, Verdict};
+use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Operation, Origin, Severity, Verdict};
 use derrno_codes::codegen::tables::rules::parts;
 use derrno_codes::{Definition, Space};
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ const ANY_NATIVE: RangeInclusive<i32> = i32::MIN..=i32::MAX;
 const ANY_CONTEXT: RangeInclusive<u16> = 0..=599;
 
 /// Returns every member of the document except `rows`.
-pub(super) fn members(selection: &Selection) -> [(&'static str, Value); 7] {
+pub(super) fn members(selection: &Selection) -> [(&'static str, Value); 12] {
     // Rules that are applied to only some of a domain's rows give wrong verdicts.
     let is_complete = |domain: &&Definition| {
         let only_this = Selection {
@@ -31,6 +31,12 @@ pub(super) fn members(selection: &Selection) -> [(&'static str, Value); 7] {
     };
     let custom = derrno_codes::custom::definitions();
     let domains = derrno_codes::definitions().iter().chain(&custom);
+    let mut clients: Value = serde_json::from_str(include_str!("generated/clients.json"))
+        .expect("the generator writes valid JSON");
+    let unrecognized = Verdict::from_kind(Kind::UNKNOWN).into_unlisted();
+    let operations = Operation::NAMES.iter();
+    let operations = operations.map(|(one, name)| (*name, one.bits()));
+    let key_kinds = Kind::ALL.iter().filter(|kind| kind.may_be_own_write());
     [
         ("format_version", FORMAT_VERSION.into()),
         ("derrno_version", env!("CARGO_PKG_VERSION").into()),
@@ -41,6 +47,11 @@ pub(super) fn members(selection: &Selection) -> [(&'static str, Value); 7] {
             "errno_platforms",
             Platform::ALL.iter().map(platform).collect(),
         ),
+        ("unrecognized", unrecognized.bits().into()),
+        ("operations", operations.collect()),
+        ("key_kinds", key_kinds.map(|kind| kind.name()).collect()),
+        ("java_exceptions", clients["java_exceptions"].take()),
+        ("resending_clients", clients["resending_clients"].take()),
         ("domains", domains.filter(is_complete).map(domain).collect()),
     ]
 }
@@ -59,7 +70,7 @@ fn verdict_fields() -> Value {
         "effect": field!(Effect, 12, 2),
         "severity": field!(Severity, 14, 2),
         "origin": field!(Origin, 16, 4),
-        "lost": field!(Lost, 20, 3),
+        "lost": field!(Lost, 20, 4),
     })
 }
 
@@ -79,6 +90,7 @@ fn fact(&(fact, name): &(Facts, &'static str)) -> (&'static str, Value) {
         .iter()
         .filter(|(doubt, _)| given(*doubt, fact) == Doubt::NONE);
     let value = json!({
+        "bit": fact.bits(),
         "clears": Value::from_iter(clears.map(|(_, name)| *name)),
         "adds": Value::from_iter(given(Doubt::NONE, fact).names()),
         "overrides": given(Doubt::NONE, fact | Facts::RESENT) == Doubt::NONE,

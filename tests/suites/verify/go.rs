@@ -1,16 +1,15 @@
 //! The Go module. Its tests against real servers are in the live suite.
 
-mod vectors;
-
 use std::process::Command;
 
 use derrno_tests::go::go;
-use derrno_tests::workspace::{read, root, run, scratch, stdout};
+use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
 
 #[test]
 fn the_module_passes_its_tests_and_agrees_with_rust() {
     let file = scratch("go-vectors").join("vectors.tsv");
-    std::fs::write(&file, vectors::all()).expect("the directory is writable");
+    let vectors = stdout(Command::new(tool()).args(["export", "--format", "vectors"]));
+    std::fs::write(&file, vectors).expect("the directory is writable");
     let mut test = go(
         "bindings/go",
         "test -v -vet=off -tags=vectors -bench=. -benchtime=1x",

@@ -1,35 +1,41 @@
-//! Rust's answers, which bindings/go/vectors_test.go must reproduce. Each line has a question's name,
-//! its numbers, its text and the answer, separated by tabs.
+//! `derrno export --format vectors`: the library's answers, which a port must reproduce.
+//! docs/EXPORT.md describes the lines.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
+use std::io::{self, Write};
 
 use derrno::codes::errno::Platform;
 use derrno::codes::{dqlite, jetstream};
 use derrno::retry::{FOREVER, Failure, Options, Outcome, Request, Step, Verification};
 use derrno::{Domain, Facts, Kind, Lost, Operation, Status, Verdict};
 use derrno_codes::{Client, Definition, definitions};
-use derrno_tests::retry::State;
 
-const DOMAINS: &str = "errno gai dqlite sqlite raft dqlitepy etcd grpc zookeeper \
-                       nats jetstream nats_status nats_err nats_client";
+/// The most consecutive numbers that are tried in one domain.
+const MAX_SPAN: usize = 15_000;
+/// Longer than any history takes.
+const TIMEOUT_MS: u32 = 3_600_000;
 
-pub(super) fn all() -> String {
+pub(super) fn write(to: &mut impl Write) -> io::Result<()> {
     let mut out = String::new();
-    for name in DOMAINS.split(' ') {
-        let domain = definitions().iter().find(|domain| domain.name == name);
-        let domain = domain.expect("a domain");
+    for domain in definitions() {
         numbers(domain, &mut out);
         texts(domain, &mut out);
     }
     errnos(&mut out);
     let verdicts = distinct_verdicts();
+    for operation in (0..128).map(Operation::from_bits) {
+        for verdict in verdicts.iter().filter(|_| operation.is_valid()) {
+            let (bits, answer) = (verdict.bits(), verdict.may_retry(operation));
+            out += &format!("may_retry\t{bits} {}\t\t{answer}\n", operation.bits());
+        }
+    }
     for facts in 0..=0xff {
         for verdict in &verdicts {
             let given = verdict.given(Facts::from_bits(facts)).bits();
             out += &format!("facts\t{} {facts}\t\t{given}\n", verdict.bits());
         }
         for (operation, can_verify) in (0..128).flat_map(|bits| [(bits, false), (bits, true)]) {
-            let mut options = Options::new(FOREVER, Operation::from_bits(operation));
+            let mut options = Options::new(TIMEOUT_MS, Operation::from_bits(operation));
             (options.facts, options.can_verify) = (Facts::from_bits(facts), can_verify);
             if operation & Operation::UNIQUE.bits() != 0 {
                 options.dedup_window_ms = FOREVER;
@@ -38,7 +44,7 @@ pub(super) fn all() -> String {
             histories(&options, if facts == 0 { &verdicts } else { &[] }, &mut out);
         }
     }
-    out
+    to.write_all(out.as_bytes())
 }
 
 /// Every row, every number between and around the rows, and each context of the domain.
@@ -71,7 +77,7 @@ fn numbers(domain: &Definition, out: &mut String) {
     let pairs = natives
         .iter()
         .flat_map(|native| contexts.iter().map(|context| (*native, *context)));
-    for (native, context) in pairs.chain(span.map(|native| (native, 0))) {
+    for (native, context) in pairs.chain(span.take(MAX_SPAN).map(|native| (native, 0))) {
         let verdict = status(native, context).verdict().bits();
         *out += &format!("number\t{id} {native} {context}\t\t{verdict}\n");
     }
@@ -86,7 +92,7 @@ fn texts(domain: &Definition, out: &mut String) {
             wording.to_uppercase(),
             format!("x{wording}"),
             wording.repeat(2),
-            bare[..bare.len() - 1].to_owned(),
+            bare.chars().take(bare.chars().count() - 1).collect(),
             bare,
         ];
         for text in variants {
@@ -170,26 +176,26 @@ const FACTS_SHIFT: u32 = 32;
 const SUCCESS: i64 = -1;
 const NOT_FOUND: i64 = -2;
 const RULED_OUT: i64 = -3;
+const DEADLINE: i64 = -4;
 
-#[derive(Clone)]
-struct Run {
-    request: State,
-    now: u32,
-}
-
-impl Run {
-    /// Starts the next step, skipping any wait.
-    fn start(&mut self) -> Step {
-        loop {
-            match self.request.poll(self.now) {
-                Step::Wait(ms) => self.now += ms,
-                step => return step,
-            }
+/// Starts the next step, skipping any wait.
+fn start(request: &mut Request, now: &mut u32) -> Step {
+    loop {
+        match request.poll(*now) {
+            Step::Wait(ms) => *now += ms,
+            step => return step,
         }
     }
+}
 
-    fn after(&self, event: i64) -> Run {
-        let mut next = self.clone();
+/// Describes the next step and the doubt after these events.
+fn state(options: &Options, events: &[i64]) -> String {
+    let (mut request, mut now) = (Request::new(options, 0), 0);
+    for &event in events {
+        if event == DEADLINE {
+            now = TIMEOUT_MS;
+            continue;
+        }
         let verdict = Verdict::from_bits(event as u32);
         let facts = Facts::from_bits((event >> FACTS_SHIFT) as _);
         let failure = Failure::with_verdict(derrno::no_response().with_facts(facts), verdict);
@@ -199,74 +205,78 @@ impl Run {
             RULED_OUT => Ok(Verification::RuledOut),
             _ => Err(verdict),
         };
-        match (next.start(), event) {
-            (Step::Verify, _) => next.request.report_verification(answer, next.now, 0),
-            (_, SUCCESS) => next.request.report_success(None),
-            _ => next.request.report_failure(&failure, None, next.now, 0),
+        match (start(&mut request, &mut now), event) {
+            (Step::Verify, _) => request.report_verification(answer, now, 0),
+            (_, SUCCESS) => request.report_success(None),
+            _ => request.report_failure(&failure, None, now, 0),
         }
-        next
     }
+    let (doubt, attempts) = (request.doubt().bits(), request.attempts());
+    match (start(&mut request, &mut now), request.stop_reason()) {
+        (_, Some(reason)) => format!("{} {doubt}", reason.name()),
+        (Step::Finished(Outcome::Done), _) => "done".to_owned(),
+        // Ruling the write out reveals the hidden obstacle.
+        (Step::Verify, _) => format!(
+            "verify {doubt} {}",
+            state(options, &then(events, RULED_OUT))
+        ),
+        _ if request.attempts() == attempts => format!("continue {doubt}"),
+        _ => format!("send {doubt}"),
+    }
+}
 
-    /// Describes the next step and the doubt. Ruling the write out reveals the hidden obstacle.
-    fn state(&self) -> String {
-        let (mut next, doubt) = (self.clone(), self.request.doubt().bits());
-        match next.start() {
-            Step::Finished(Outcome::Done) => "done".to_owned(),
-            Step::Verify => format!("verify {doubt} {}", self.after(RULED_OUT).state()),
-            Step::Send if next.request.attempts() == self.request.attempts() => {
-                format!("continue {doubt}")
-            }
-            Step::Send => format!("send {doubt}"),
-            _ => format!(
-                "{} {doubt}",
-                self.request.stop_reason().expect("a reason").name()
-            ),
-        }
-    }
+fn then(events: &[i64], event: i64) -> Vec<i64> {
+    [events, &[event]].concat()
 }
 
 /// Tries every event in every state that a request can reach.
 fn histories(options: &Options, verdicts: &[Verdict], out: &mut String) {
     let (operation, facts) = (options.operation.bits(), options.facts.bits());
-    let start = format!("{operation} {facts} {}", u8::from(options.can_verify));
-    let request = Request::new(options, 0).into();
-    let (mut queue, mut seen) = (
-        VecDeque::from([(start, Run { request, now: 0 })]),
-        HashSet::new(),
-    );
-    while let Some((history, run)) = queue.pop_front() {
-        let state = run.state();
-        *out += &format!("history\t{history}\t\t{state}\n");
-        let bits = |verdict: Verdict| i64::from(verdict.bits());
-        let events: Vec<i64> = match (seen.insert(state), run.clone().start()) {
-            (true, Step::Send) => {
-                let timeout = bits(Verdict::from_kind(Kind::TIMEOUT));
-                let facts = [Facts::NONE, Facts::SEVERAL_STEPS, Facts::RESENT];
-                let facts = facts.map(|more| i64::from((Facts::BEFORE_COMMIT | more).bits()));
-                let uncommitted = facts.map(|facts| timeout | facts << FACTS_SHIFT);
-                let uncommitted = uncommitted.into_iter().filter(|_| !verdicts.is_empty());
-                verdicts
-                    .iter()
-                    .copied()
-                    .map(bits)
-                    .chain(uncommitted)
-                    .collect()
-            }
-            (true, Step::Verify) => {
-                let timeout = Verdict::from_kind(Kind::TIMEOUT);
-                let reads = Lost::ALL.iter().map(|lost| bits(timeout.with_lost(*lost)));
-                reads
-                    .chain([
-                        bits(Verdict::from_kind(Kind::NOT_FOUND)),
-                        NOT_FOUND,
-                        RULED_OUT,
-                    ])
-                    .collect()
-            }
+    let mut put = |events: &[i64], state: &str| {
+        *out += &format!(
+            "history\t{operation} {facts} {}",
+            u8::from(options.can_verify)
+        );
+        out.extend(events.iter().map(|event| format!(" {event}")));
+        *out += &format!("\t\t{state}\n");
+    };
+    let bits = |verdict: Verdict| i64::from(verdict.bits());
+    let timeout = Verdict::from_kind(Kind::TIMEOUT);
+    let mut failures: Vec<i64> = verdicts.iter().copied().map(bits).collect();
+    if !verdicts.is_empty() {
+        let facts = [Facts::NONE, Facts::SEVERAL_STEPS, Facts::RESENT];
+        let facts = facts.map(|more| i64::from((Facts::BEFORE_COMMIT | more).bits()));
+        failures.extend(facts.map(|facts| bits(timeout) | facts << FACTS_SHIFT));
+    }
+    let mut answers = vec![
+        bits(Verdict::from_kind(Kind::NOT_FOUND)),
+        NOT_FOUND,
+        RULED_OUT,
+    ];
+    answers.extend(Lost::ALL.iter().map(|lost| bits(timeout.with_lost(*lost))));
+
+    let (mut queue, mut seen) = (VecDeque::from([Vec::new()]), HashSet::new());
+    let mut seen_late = HashSet::new();
+    while let Some(history) = queue.pop_front() {
+        let now = state(options, &history);
+        put(&history, &now);
+        let events = match now.split(' ').next() {
+            Some("send" | "continue") => &failures,
+            Some("verify") => &answers,
             _ => continue,
         };
-        for event in events.into_iter().chain([SUCCESS]) {
-            queue.push_back((format!("{history} {event}"), run.after(event)));
+        let late = then(&history, DEADLINE);
+        let late_state = state(options, &late);
+        if !history.is_empty() && seen_late.insert((now.clone(), late_state.clone())) {
+            put(&late, &late_state);
+        }
+        if seen.insert(now) {
+            queue.extend(
+                events
+                    .iter()
+                    .chain(&[SUCCESS])
+                    .map(|event| then(&history, *event)),
+            );
         }
     }
 }
