@@ -16,7 +16,7 @@ build_std = $$($(CROSS_CARGO) --has $(1) || echo build-std)
 # The setup steps must run in order, and cargo already parallelizes its builds.
 .NOTPARALLEL:
 .DELETE_ON_ERROR:
-.PHONY: help demo tour lib bench bench-c bench-retry bench-scan
+.PHONY: help demo tour lib bench bench-c bench-java bench-retry bench-scan
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -59,6 +59,12 @@ bench-c: ## time lookups from C (`cargo bench` covers Rust)
 	@$(MAKE) -s lib
 	$(CC) $(CFLAGS) -Iinclude benches/lookup.c $(CLIB)/libderrno.a -lzookeeper_mt -o $(BUILD)/bench-c
 	$(BUILD)/bench-c
+
+JMH_PATH = '$(BUILD)/jmh:$(JARS)/jmh/*:$(JARS)/zookeeper/*'
+bench-java: $(JARS)/done ## time lookups from Java with JMH, which takes JMH_OPTIONS
+	rm -rf $(BUILD)/jmh
+	javac -cp $(JMH_PATH) -processorpath "$$(printf %s: $(JARS)/jmh/*)" -d $(BUILD)/jmh bindings/java/src/main/java/derrno/*.java benches/Lookup.java
+	java -cp $(JMH_PATH) -Djmh.ignoreLock=true org.openjdk.jmh.Main -foe true $(JMH_OPTIONS)
 
 bench-retry: setup-verify ## time the retry loop on real servers (5 minutes, not in CI); rewrites benches/RETRY.md
 	$(PYTHON)/bin/python -B benches/retry.py > $(BUILD)/retry.md

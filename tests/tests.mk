@@ -15,7 +15,7 @@ LIVE_THREADS ?= 6
 LIVE = $(TEST) --test live -- --test-threads=$(LIVE_THREADS)
 
 # The arguments of grep for the sources that rustfmt does not cover. Hand-written lines have at most 100 columns.
-C_AND_PYTHON = $(patsubst %,--include='*.%',c h cpp hpp py pyi) --exclude-dir=target --exclude-dir=build \
+C_AND_PYTHON = $(patsubst %,--include='*.%',c h cpp hpp java py pyi) --exclude-dir=target --exclude-dir=build \
 	benches bindings docs examples ffi include systems tests tools
 
 test: setup-test ## run `cargo test`, the lints, and the tests for C, C++, Python, one board, dqlite, NATS and ZooKeeper
@@ -31,7 +31,7 @@ LYCHEE = $(BUILD)/conda/bin/lychee --offline --include-fragments --no-progress
 
 # Every step runs even if an earlier one fails, so that one long run shows all failures. `cargo test` already
 # finds stale files; the check here shows that the generator builds without the tables that it writes.
-verify: setup-verify ## run all other tests: other servers, upstream checks, all boards, packaging
+verify: setup-verify ## run all other tests: other servers, the fault matrix, upstream checks, all boards, packaging
 	$(CARGO) xtask generate --check
 	$(BUILD)/conda/bin/actionlint .github/workflows/*.yml
 	$(LYCHEE) $$(git ls-files '*.md')
@@ -39,6 +39,7 @@ verify: setup-verify ## run all other tests: other servers, upstream checks, all
 	failed=; suites=$$($(VERIFY_SUITES)) && test -n "$$suites" || exit; \
 	$(TEST) $$suites || failed="$$failed suites"; \
 	DERRNO_SERVERS=current $(LIVE) --skip systems::dqlite:: || failed="$$failed live"; \
+	$(PYTHON)/bin/python tests/suites/matrix || failed="$$failed matrix"; \
 	$(TEST) -p derrno --all-features || failed="$$failed core"; \
 	$(TEST) -p derrno-cli --all-features || failed="$$failed cli"; \
 	$(TEST) -p derrno-site || failed="$$failed site"; \

@@ -2,10 +2,10 @@
 .PHONY: setup-servers
 
 JARS = $(BUILD)/jars
-JAR_SETS = fluss-server fluss-client kafka nats zookeeper
+JAR_SETS = curator fluss-server fluss-client jmh kafka nats zookeeper
 GO = $(BUILD)/go
 
-setup-servers: $(JARS)/done $(GO)/done
+setup-servers: $(JARS)/done $(JARS)/plugins.done $(GO)/done
 
 # After changing pom.xml, run this target with DERRNO_GENERATE=write to record the new checksums.
 $(JARS)/done: tests/setup/java/pom.xml tests/setup/java/jars.sha256
@@ -16,6 +16,12 @@ $(JARS)/done: tests/setup/java/pom.xml tests/setup/java/jars.sha256
 	cd $(JARS) && find $(JAR_SETS) -name '*.jar' | LC_ALL=C sort | xargs sha256sum > found.sha256
 	[ "$$DERRNO_GENERATE" != write ] || cp $(JARS)/found.sha256 tests/setup/java/jars.sha256
 	diff tests/setup/java/jars.sha256 $(JARS)/found.sha256
+	touch $@
+
+# Only a build downloads all that Maven needs. The test then builds the library offline.
+$(JARS)/plugins.done: bindings/java/pom.xml | $(JARS)/done
+	rm -rf $(JARS)/library && cp -rL bindings/java $(JARS)/library
+	mvn -q -B -f $(JARS)/library -Dmaven.repo.local=$(abspath $(JARS))/.repository -Dmaven.test.failure.ignore verify
 	touch $@
 
 $(GO)/done: $(wildcard tests/setup/go/go.* tests/setup/go/*/*.go)

@@ -1,8 +1,9 @@
-"""Provokes the everyday errors of pyfluss on a healthy cluster."""
+"""Provokes the everyday errors of pyfluss and the Java client on a healthy cluster."""
 
 import asyncio
 
 import healthy
+import jvm
 from clients import Connection
 from derrno import Facts
 from process import TIMEOUT, refusing
@@ -44,3 +45,6 @@ def errors(stage):
             ),
         }
         healthy.provoke("fluss", Facts.SENT_ONCE, state, reads, others, run)
+    stage.fluss.prepare_table("everyday.claimed")
+    jvm.everyday("fluss-client", "FlussDriver", stage.fluss.bootstrap)
+    stage.fluss.replicas("everyday.claimed")  # so that it does not change in a later scenario

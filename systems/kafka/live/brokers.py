@@ -5,10 +5,16 @@ import shutil
 import tempfile
 
 import coordinators
+import jvm
 import raw
 import records
 from clients import java
 from cluster import Kafka
+
+
+def java_library(kafka):
+    kafka.create({"max.message.bytes": 5000}, name="everyday")
+    jvm.everyday("kafka", "KafkaDriver", kafka.direct)
 
 
 def main():
@@ -21,6 +27,7 @@ def main():
     for scenario in (
         records.invalid_records,
         records.unsent_records,
+        java_library,
         records.permissions,
         records.lost_messages,
         raw.produce_requests,

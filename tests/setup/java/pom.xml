@@ -79,5 +79,27 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>curator</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>5.9.0</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId><version>3.3.2</version>
+        </dependency>
+        <dependency>
+          <groupId>io.github.resilience4j</groupId><artifactId>resilience4j-retry</artifactId><version>2.2.0</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>jmh</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>1.37</version>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

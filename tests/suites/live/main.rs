@@ -8,6 +8,7 @@
 
 mod go;
 mod harness;
+mod java;
 mod rust_clients;
 mod standalone;
 #[path = "../../generated/live.rs"]

@@ -13,6 +13,7 @@ mod firmware;
 mod fleet;
 mod go;
 mod install;
+mod java;
 mod json;
 mod oldest_rust;
 mod platforms;

@@ -1,0 +1,95 @@
+import derrno.*;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.fluss.client.*;
+import org.apache.fluss.client.table.writer.*;
+import org.apache.fluss.config.Configuration;
+import org.apache.fluss.metadata.*;
+import org.apache.fluss.row.*;
+import org.apache.fluss.types.DataTypes;
+
+class FlussDriver extends Driver {
+    private AppendWriter log;
+    private UpsertWriter keyed;
+
+    public static void main(String[] args) {
+        new FlussDriver().run(args);
+    }
+
+    private static Connection connect(String address) {
+        var settings = Configuration.fromMap(Map.of("bootstrap.servers", address));
+        return ConnectionFactory.createConnection(settings);
+    }
+
+    void open(String address, String name, int timeoutMs) {
+        Connection connection = connect(address);
+        client = connection;
+        log = connection.getTable(TablePath.of("fluss", "plain")).newAppend().createWriter();
+        keyed = connection.getTable(TablePath.of("fluss", "recipe")).newUpsert().createWriter();
+    }
+
+    void write(String write, String key, Fact... facts) throws Exception {
+        var row = GenericRow.of(BinaryString.fromString(key));
+        if (write.equals("recipe")) {
+            FlussWrites.insert(keyed, row, facts);
+        } else {
+            PLAIN.run(() -> log.append(row).get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        }
+    }
+
+    /** systems/fluss/live/everyday.py has created the tables. */
+    void everyday(String address, String nowhere) throws Exception {
+        Connection connection = connect(address);
+        var admin = connection.getAdmin();
+        TablePath path = TablePath.of("everyday", "log");
+        TablePath regions = TablePath.of("everyday", "regions");
+        TablePath none = TablePath.of("everyday", "none");
+        var schema = Schema.newBuilder().column("id", DataTypes.STRING()).build();
+        var builder = TableDescriptor.builder().schema(schema).distributedBy(1);
+        var north = new PartitionSpec(Map.of("t", "north"));
+        var south = new PartitionSpec(Map.of("t", "south"));
+        rejected("DATABASE_NOT_EXIST", () -> admin.dropDatabase("none", false, false).get());
+        rejected("DATABASE_NOT_EMPTY", () -> admin.dropDatabase("everyday", false, false).join());
+        inDoubt("DATABASE_ALREADY_EXIST",
+                () -> admin.createDatabase("everyday", DatabaseDescriptor.EMPTY, false).get());
+        rejected("TABLE_NOT_EXIST", () -> admin.dropTable(none, false).get());
+        inDoubt("TABLE_NOT_EXIST", () -> connection.getTable(none)); // unless it is known as a read
+        rejected("INVALID_TABLE_EXCEPTION",
+                () -> admin.createTable(TablePath.of("a", "a b"), builder.build(), false).get());
+        rejected("INVALID_REPLICATION_FACTOR",
+                () -> admin.createTable(none, builder.build().withReplicationFactor(9), false)
+                        .get());
+        rejected("TABLE_NOT_PARTITIONED_EXCEPTION",
+                () -> admin.createPartition(path, north, false).get());
+        inDoubt("PARTITION_ALREADY_EXISTS",
+                () -> admin.createPartition(regions, north, false).get());
+        rejected("PARTITION_NOT_EXISTS", () -> admin.dropPartition(regions, south, false).get());
+        rejected("SCHEMA_NOT_EXIST", () -> admin.getTableSchema(path, 9).get());
+        rejected("NETWORK_EXCEPTION", () -> connect(nowhere));
+        same(false, admin.tableExists(none).get());
+
+        TablePath claimed = TablePath.of("everyday", "claimed");
+        FlussWrites.createTable(admin, claimed, builder, "first");
+        FlussWrites.createTable(admin, claimed, builder, "first", Fact.RESENT);
+        rejected("TABLE_ALREADY_EXIST",
+                () -> FlussWrites.createTable(admin, claimed, builder, "2"));
+
+        var table = connection.getTable(path);
+        var writer = table.newAppend().createWriter();
+        rejected("CLIENT_ERROR", () -> writer.append(new GenericRow(9)));
+        // This is a plain IllegalStateException, which is thrown before there is a writer.
+        inDoubt("UNLISTED", () -> table.newUpsert());
+        try (var scanner = table.newScan().createLogScanner()) {
+            scanner.subscribe(0, 999);
+            rejected("LOG_OFFSET_OUT_OF_RANGE_EXCEPTION", () -> {
+                for (long end = System.nanoTime() + PATIENCE.toNanos(); System.nanoTime() < end; ) {
+                    scanner.poll(Duration.ofSeconds(1));
+                }
+            });
+        }
+        connection.close();
+        int columns = table.getTableInfo().getRowType().getFieldCount();
+        rejected("CLIENT_ERROR", () -> writer.append(new GenericRow(columns)));
+    }
+}
