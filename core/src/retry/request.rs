@@ -1,9 +1,16 @@
 //! The state machine for a single request, which combines the safety rules with the backoff.
 
+use super::backoff;
+use super::budget::Budget;
+use super::operation::Operation;
+use super::options::{FOREVER, Failure, Options};
+use super::outcome::{Outcome, StopReason};
 use super::retry_after::NEVER;
 use super::safety::{self, Decision, Event, History, Verification};
-use super::{Budget, FOREVER, Failure, Operation, Options, Outcome, StopReason, backoff};
-use crate::{Advice, Doubt, Effect, Facts, Kind, Lost, Verdict};
+use crate::doubt::{Doubt, Facts};
+use crate::kind::Kind;
+use crate::verdict::Verdict;
+use crate::vocabulary::{Advice, Effect, Lost};
 
 /// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case
 /// the clock steps backward.
@@ -54,8 +61,7 @@ pub enum Step {
     Finished(Outcome),
 }
 
-/// The state machine for a single request. It has no clock, lock or source of randomness of its
-/// own.
+/// The state machine for a single request. It has no clock, lock or source of randomness.
 ///
 /// Call [`poll`](Self::poll) to get the next step, and report each result exactly once. A result
 /// that `poll` did not ask for stops the request in doubt, with [`StopReason::Misuse`]. `now` is a
@@ -181,8 +187,7 @@ impl Request {
         }
     }
 
-    /// Returns the number of attempts that have been started. Continuing an attempt does not count
-    /// as a new attempt.
+    /// Returns how many attempts have started. Continuing an attempt does not count.
     #[must_use]
     pub const fn attempts(&self) -> u32 {
         self.attempts
@@ -479,11 +484,10 @@ impl Request {
     }
 }
 
-/// Returns the time from `now` to `then`, or 0 if `then` has passed. The clock wraps around, so a
-/// difference of more than half its range is negative.
+/// Returns the time from `now` to `then`, or 0 if `then` has passed.
 const fn until(then: u32, now: u32) -> u32 {
     let left = then.wrapping_sub(now);
-    if left > i32::MAX as u32 { 0 } else { left }
+    if left > i32::MAX as u32 { 0 } else { left } // the upper half of the range is the past
 }
 
 const fn at_most(value: u32, limit: u32) -> u32 {

@@ -6,9 +6,14 @@ use core::ops::RangeInclusive;
 use core::sync::atomic::{AtomicBool, Ordering};
 use core::time::Duration;
 
-use super::error::LastError;
-use super::{Budget, Clock, FOREVER, Failure, Operation, Options, milliseconds};
-use super::{Request, RetryError, Step, StopReason, Verification};
+use super::budget::Budget;
+use super::clock::Clock;
+use super::error::{LastError, RetryError};
+use super::operation::Operation;
+use super::options::{FOREVER, Failure, Options, milliseconds};
+use super::outcome::StopReason;
+use super::request::{Request, Step};
+use super::safety::Verification;
 use crate::{Effect, Facts, Lost, ToStatus};
 
 /// How often a sleeping loop checks the flag passed to [`Retry::cancel_on`].

@@ -2,8 +2,12 @@
 //!
 //! tests/suites/default/retry/model.rs checks these rules against every history of a few attempts.
 
-use super::{Operation, StopReason};
-use crate::{Advice, Doubt, Effect, Facts, Kind, Lost, Verdict};
+use super::operation::Operation;
+use super::outcome::StopReason;
+use crate::doubt::{Doubt, Facts};
+use crate::kind::Kind;
+use crate::verdict::Verdict;
+use crate::vocabulary::{Advice, Effect, Lost};
 
 /// The answer to the question of whether a request in doubt was applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
