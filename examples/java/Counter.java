@@ -1,5 +1,8 @@
+import static derrno.Fact.*;
+
 import derrno.*;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.curator.framework.*;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.KeeperException;
@@ -13,7 +16,7 @@ public class Counter {
             try {
                 curator.create().forPath("/visits", "0".getBytes());
             } catch (KeeperException error) {
-                Status status = Derrno.classify(error, Fact.SENT_ONCE);
+                Status status = Derrno.classify(error, SENT_ONCE);
                 System.out.println(status + ": " + status.kind() + ", " + status.effect());
             }
             try {
@@ -25,12 +28,15 @@ public class Counter {
     }
 
     static long increment(CuratorFramework curator, String path) throws Exception {
-        Retry retry = Retry.of(Duration.ofSeconds(30), Operation.WRITE.rereads().newSession());
-        Retry read = Retry.of(Duration.ofSeconds(30), Operation.READ.newSession());
-        return retry.withFacts(Fact.SENT_ONCE).call(() -> {
+        var sent = new AtomicBoolean(); // an attempt that fails before its write is not in doubt
+        Retry retry = Retry.of(Duration.ofSeconds(30), Operation.WRITE.rereads().newSession())
+                .withClassifier(e -> Derrno.classify(e, sent.get() ? SENT_ONCE : NOT_SENT));
+        return retry.call(() -> {
+            sent.set(false);
             Stat stat = new Stat();
-            byte[] old = read.call(() -> curator.getData().storingStatIn(stat).forPath(path));
+            byte[] old = curator.getData().storingStatIn(stat).forPath(path);
             long next = Long.parseLong(new String(old)) + 1;
+            sent.set(true);
             curator.setData().withVersion(stat.getVersion()).forPath(path, ("" + next).getBytes());
             return next;
         });

@@ -8,14 +8,16 @@ import org.apache.zookeeper.KeeperException.NodeExistsException;
 
 /** Exactly-once writes with Curator. docs/JAVA.md explains them. */
 class CuratorWrites {
-    static final Retry RETRY = Retry.of(Duration.ofSeconds(30), Operation.IDEMPOTENT.newSession());
+    static final Retry RETRY = Retry.of(Duration.ofSeconds(30), Operation.IDEMPOTENT.newSession())
+            .withFacts(Fact.SENT_ONCE); // the client has the policy RetryNTimes(0, 0)
 
     static void enqueue(CuratorFramework curator, String queue, String id, byte[] data,
             Fact... facts) throws Exception {
+        String token = queue + "-tokens/" + Objects.requireNonNull(id);
         RETRY.withFacts(facts).run(() -> {
             try {
                 curator.transaction().forOperations(
-                        curator.transactionOp().create().forPath(queue + "-tokens/" + id),
+                        curator.transactionOp().create().forPath(token),
                         curator.transactionOp().create().withMode(CreateMode.PERSISTENT_SEQUENTIAL)
                                 .forPath(queue + "/" + id + "-", data));
             } catch (NodeExistsException earlierCopy) {

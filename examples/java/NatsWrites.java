@@ -5,8 +5,12 @@ import java.util.Arrays;
 
 /** Exactly-once writes with jnats. docs/JAVA.md explains them. */
 class NatsWrites {
-    static void publish(JetStream js, String subject, byte[] data, String id, Duration window,
+    static void publish(Connection nc, String subject, byte[] data, String id, Duration window,
             Fact... facts) throws Exception {
+        if (id.isBlank() || nc.getOptions().getReconnectBufferSize() != 0) {
+            throw new IllegalArgumentException("an ID and reconnectBufferSize(0) are required");
+        }
+        JetStream js = nc.jetStream();
         var options = PublishOptions.builder().messageId(id).build();
         Retry.of(window.dividedBy(2), Operation.UNIQUE).withDedupWindow(window).withFacts(facts)
                 .run(() -> js.publish(subject, data, options));

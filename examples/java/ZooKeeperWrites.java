@@ -4,6 +4,7 @@ import derrno.*;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.apache.zookeeper.*;
 
 /** Exactly-once writes with ZooKeeper's own client, which never resends a request. */
@@ -29,9 +30,10 @@ class ZooKeeperWrites {
     }
 
     void create(String parent, String id, byte[] data, Fact... facts) throws Exception {
+        String path = parent + "/" + Objects.requireNonNull(id);
         RETRY.withFacts(facts).run(() -> {
             try {
-                handle().create(parent + "/" + id, data, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                handle().create(path, data, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             } catch (KeeperException.NodeExistsException earlierCopy) {
                 // Only this request uses the ID, so it is done.
             }

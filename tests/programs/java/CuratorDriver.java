@@ -1,6 +1,5 @@
 import derrno.*;
 import dev.failsafe.Failsafe;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.concurrent.*;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,17 +35,15 @@ class CuratorDriver extends Driver {
         mutex.acquire();
     }
 
-    void write(String write, String key, Fact... stated) throws Exception {
-        Fact[] facts = Arrays.copyOf(stated, stated.length + 1);
-        facts[stated.length] = Fact.SENT_ONCE;
+    void write(String write, String key, Fact... facts) throws Exception {
+        Retry plain = PLAIN.withFacts(Fact.SENT_ONCE);
         var mode = CreateMode.PERSISTENT_SEQUENTIAL;
         String path = root + "/" + key + "-";
         switch (write) {
             case "recipe" -> CuratorWrites.enqueue(curator, root, key, key.getBytes(), facts);
             case "locked" -> mutex.setData(root + "/data", key.getBytes(), facts);
-            case "background" -> PLAIN.withFacts(facts).run(() -> createInBackground(path, mode));
-            default ->
-                    PLAIN.withFacts(facts).run(() -> curator.create().withMode(mode).forPath(path));
+            case "background" -> plain.run(() -> createInBackground(path, mode));
+            default -> plain.run(() -> curator.create().withMode(mode).forPath(path));
         }
     }
 
@@ -71,7 +68,8 @@ class CuratorDriver extends Driver {
         rejected("NODEEXISTS", () -> curator.create().forPath("/count"));
         rejected("NODEEXISTS", () -> createInBackground("/count", CreateMode.PERSISTENT));
         rejected("NONODE", () -> pool.submit(() -> curator.delete().forPath("/none")).get());
-        rejected("NONODE", () -> CuratorWrites.enqueue(curator, "/no", "1", null, Fact.SENT_ONCE));
+        rejected("NONODE", () -> CuratorWrites.enqueue(curator, "/no", "1", null));
+        same(NumberFormatException.class, thrown(() -> Counter.increment(curator, "/")).getClass());
         rejected("BADVERSION", () -> curator.setData().withVersion(0).forPath("/count"));
         same("" + INCREMENTS, new String(curator.getData().forPath("/count")));
         curator.close();

@@ -7,8 +7,10 @@ import java.util.concurrent.TimeUnit;
 class NatsDriver extends Driver {
     private static final Duration WINDOW = Duration.ofMinutes(2);
 
+    private Connection connection;
     private JetStream js;
     private KeyValue bucket;
+    private String address;
     private String name;
     private int timeoutMs;
 
@@ -21,22 +23,31 @@ class NatsDriver extends Driver {
                 .requestCleanupInterval(PATIENCE); // also the timeout of publishAsync
     }
 
-    void open(String address, String name, int timeoutMs) throws Exception {
-        Connection connection = Nats.connect(options(address).build());
-        client = connection;
-        var options =
-                JetStreamOptions.builder().requestTimeout(Duration.ofMillis(timeoutMs)).build();
-        js = connection.jetStream(options);
-        bucket = connection.keyValue(name, KeyValueOptions.builder(options).build());
+    void open(String address, String name, int timeoutMs) {
+        this.address = address;
         this.name = name;
         this.timeoutMs = timeoutMs;
     }
 
+    /** Connects at the first write, because only the recipe changes the default buffer. */
+    private void connect(String write) throws Exception {
+        var options = options(address).connectionTimeout(timeoutMs); // also that of a request
+        if (write.equals("recipe")) {
+            options.reconnectBufferSize(0);
+        }
+        client = connection = Nats.connect(options.build());
+        js = connection.jetStream();
+        bucket = connection.keyValue(name);
+    }
+
     void write(String write, String key, Fact... facts) throws Exception {
+        if (client == null) {
+            connect(write);
+        }
         String subject = name + "." + key;
         byte[] data = key.getBytes();
         switch (write) {
-            case "recipe" -> NatsWrites.publish(js, subject, data, key, WINDOW, facts);
+            case "recipe" -> NatsWrites.publish(connection, subject, data, key, WINDOW, facts);
             case "create" -> NatsWrites.create(bucket, key, data, facts);
             case "async" -> PLAIN.run(
                     () -> js.publishAsync(subject, data).get(timeoutMs, TimeUnit.MILLISECONDS));
@@ -52,7 +63,13 @@ class NatsDriver extends Driver {
         streams.addStream(stream.build());
         nc.keyValueManagement().create(KeyValueConfiguration.builder().name("b").build());
         open(address, "b", (int) PATIENCE.toMillis());
+        connect("recipe");
         byte[] x = {1};
+        for (Exception refusal : new Exception[] {
+                thrown(() -> NatsWrites.publish(nc, "full", x, "buffered", WINDOW)),
+                thrown(() -> NatsWrites.publish(connection, "full", x, "", WINDOW))}) {
+            same(true, refusal instanceof IllegalArgumentException);
+        }
         bucket.put("key", x);
         js.publish("full", x);
         var ninth = PublishOptions.builder().expectedLastSequence(9).build();

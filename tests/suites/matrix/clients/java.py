@@ -33,7 +33,11 @@ CLIENTS = [
         hides_unsent=("down",),
         requires=Setting("`new RetryNTimes(0, 0)`", write="plain", fault="reply_reset"),
     ),
-    client("jnats", "nats", "jnats", "nats", "NatsDriver", {"async": PLAIN, "create": RECIPE}),
+    client(
+        *("jnats", "nats", "jnats", "nats", "NatsDriver"),
+        writes={"async": PLAIN, "create": RECIPE},
+        note="The publish recipe refuses a connection without `reconnectBufferSize(0)`.",
+    ),
     client(
         "fluss-client", "fluss", "fluss-client", "fluss-client", "FlussDriver", has_timeout=False
     ),

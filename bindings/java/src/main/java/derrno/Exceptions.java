@@ -47,11 +47,26 @@ final class Exceptions {
         }
     }
 
+    /** Returns the outcome of an inner loop among an error and its causes, or null. */
+    static InDoubtException innerDoubt(Throwable error) {
+        for (int depth = 0; error != null && depth < MAX_DEPTH; depth++, error = error.getCause()) {
+            if (error instanceof InDoubtException) {
+                return (InDoubtException) error;
+            }
+        }
+        return null;
+    }
+
     private static Status read(Throwable error, int depth) throws ReflectiveOperationException {
         if (error == null || depth == MAX_DEPTH) {
             return Status.UNRECOGNIZED;
+        } else if (error instanceof InDoubtException) {
+            return ((InDoubtException) error).status();
         } else if (error instanceof Classified) {
-            return Status.asError(((Classified) error).status());
+            Status own = Status.asError(((Classified) error).status());
+            Status cause = read(error.getCause(), depth + 1);
+            boolean addsDoubt = cause != Status.UNRECOGNIZED && cause.isInDoubt();
+            return addsDoubt ? own.withDoubtOf(cause) : own;
         }
         // Superclasses are ignored: Kafka's TLS failure extends "invalid configuration".
         String name = name(error.getClass());

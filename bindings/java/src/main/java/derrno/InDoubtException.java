@@ -4,7 +4,7 @@ package derrno;
  * The request may have been applied, or may still be. Treating this as a failure duplicates writes,
  * and treating it as a success loses them. The cause is the exception of the last attempt.
  */
-public final class InDoubtException extends Exception implements Classified {
+public final class InDoubtException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final transient Status status;
@@ -21,7 +21,6 @@ public final class InDoubtException extends Exception implements Classified {
     }
 
     /** Returns the last attempt's status, with the doubt of all; unlisted after deserialization. */
-    @Override
     public Status status() {
         return status == null ? Status.UNRECOGNIZED : status;
     }

@@ -141,6 +141,9 @@ public final class Retry {
                 } catch (Exception thrown) {
                     error = thrown;
                 }
+                if (operation.is(Operation.READ) && Exceptions.innerDoubt(error) != null) {
+                    throw Exceptions.innerDoubt(error); // it was not a read after all
+                }
                 status = classify(error);
                 request.failed(status);
                 if (request.step == Step.DONE) {
@@ -204,8 +207,7 @@ public final class Retry {
 
     private Status classify(Exception error) {
         try {
-            boolean isOurs = error instanceof InDoubtException
-                    || error instanceof InterruptedException;
+            boolean isOurs = Exceptions.innerDoubt(error) != null;
             return isOurs ? Derrno.classify(error) : Status.asError(classifier.apply(error));
         } catch (RuntimeException bug) { // letting it escape would report the request as failed
             if (bug != error) {

@@ -136,6 +136,12 @@ public final class Status {
         return with(verdict, (doubt & ADDED_REASONS) << ADDED_SHIFT).withDoubt(doubt);
     }
 
+    /** Keeps only the facts that add doubt, because the others may describe just one of the two. */
+    Status withDoubtOf(Status cause) {
+        return with(verdict, (facts | cause.facts) & ADDED_REASONS << ADDED_SHIFT)
+                .withDoubt(doubtBits() | cause.doubtBits());
+    }
+
     Status with(int newVerdict, int newFacts) {
         return new Status(domain, number, name, message, newVerdict, newFacts);
     }

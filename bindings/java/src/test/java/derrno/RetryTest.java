@@ -124,6 +124,12 @@ class RetryTest {
         var inner = inDoubt(resumed, new Failure(ALREADY_EXISTS));
         inDoubt(Retry.of(MINUTE, WRITE).withFacts(Fact.SENT_ONCE), new RuntimeException(inner));
         inDoubt(Retry.of(MINUTE, WRITE).withClassifier(error -> Status.of(NOT_FOUND)), inner);
+        assertSame(inner, inDoubt(Retry.of(MINUTE, READ), new RuntimeException(inner)));
+        for (Exception cause : List.of(inner, new java.util.concurrent.TimeoutException())) {
+            var own = (Exception) new Failure(NOT_FOUND).initCause(cause);
+            inDoubt(Retry.of(MINUTE, WRITE).withFacts(Fact.SENT_ONCE), own);
+        }
+        assertFalse(Derrno.classify(new Failure(BUSY).initCause(new Exception())).isInDoubt());
     }
 
     @Test
