@@ -5,9 +5,9 @@ use std::time::Duration;
 use std::{fmt, io};
 
 use derrno::retry::Failure;
-use derrno::{Status, ToStatus, Verdict};
+use derrno::{Effect, Status, ToStatus, Verdict};
 
-use crate::{ClientError, from_dyn, from_error};
+use crate::{ClientError, UNKNOWN, find, from_dyn, from_error};
 
 type Source = dyn std::error::Error + Send + Sync;
 
@@ -42,12 +42,15 @@ pub(crate) struct Classified {
 
 impl Error {
     /// Wraps an error of your own, and keeps its status, verdict and requested delay.
+    ///
+    /// If one of its sources is in doubt, so is the result, unless the facts of your status rule
+    /// that out. If that source is a `RetryError`, the result is also never retried.
     pub fn new(error: impl ToStatus + std::error::Error + Send + Sync + 'static) -> Error {
         Error::classified(Failure::new(&error), error.into())
     }
 
     /// Gives a status to any error or message. The retry loop treats a successful status as an
-    /// unknown error.
+    /// unknown error. As with [`new`](Self::new), only facts can remove the doubt of `error`.
     pub fn with_status(status: Status, error: impl Into<Box<Source>>) -> Error {
         Error::classified(Failure::new(&status), error.into())
     }
@@ -64,7 +67,15 @@ impl Error {
         &**self.0.error
     }
 
-    fn classified(failure: Failure, error: Box<Source>) -> Error {
+    fn classified(mut failure: Failure, error: Box<Source>) -> Error {
+        if let Some(cause) = find(&*error).filter(|cause| cause.verdict.in_doubt()) {
+            let remaining = cause.status.with_facts(failure.status.facts()).verdict();
+            if cause.status == UNKNOWN && remaining.in_doubt() {
+                failure = cause;
+            } else if !failure.verdict.doubt().contains(remaining.doubt()) {
+                failure.verdict = failure.verdict.with_effect(Effect::MAYBE_APPLIED);
+            }
+        }
         let error = Box::new(error);
         Error(Classified { failure, error })
     }
@@ -78,7 +89,7 @@ impl<E: ClientError + std::error::Error + Send + Sync + 'static> From<E> for Err
 
 impl From<io::Error> for Error {
     fn from(error: io::Error) -> Error {
-        Error::classified(from_dyn(&error), error.into())
+        Error::boxed(Box::<Source>::from(error))
     }
 }
 

@@ -76,6 +76,24 @@ fn an_error_of_your_own_keeps_its_verdict_and_delay() {
     assert!(Error::boxed(anyhow::anyhow!(Busy)).get_ref().is::<Busy>());
 }
 
+#[test]
+fn only_a_fact_removes_the_doubt_of_a_cause() {
+    let busy = Status::from_code(errno::EBUSY);
+    let verdict = |status, kind| {
+        Error::with_status(status, Wrapper::Source(RequestError::new(kind))).verdict()
+    };
+    assert!(!verdict(busy, NoResponders).in_doubt());
+    assert!(!verdict(busy.with_facts(Facts::NOT_SENT), TimedOut).in_doubt());
+    for status in [busy, Status::from_code(errno::ENOENT)] {
+        assert_eq!(verdict(status, TimedOut).doubt(), derrno::Doubt::UNKNOWN);
+    }
+    let inner = derrno::retry(Duration::ZERO, Operation::WRITE, || {
+        derrno::no_response().into_result()
+    });
+    let outer = Error::with_status(busy, inner.unwrap_err()).verdict();
+    assert!(outer.in_doubt() && !outer.may_retry(Operation::READ));
+}
+
 #[tokio::test]
 async fn a_tokio_timeout_is_not_a_lost_connection() {
     let never = std::future::pending::<()>;
