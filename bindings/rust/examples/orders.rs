@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
-use async_nats::jetstream::{self, Context, context::PublishError, message::PublishMessage};
+use async_nats::jetstream::{self, Context, message::PublishMessage};
 use derrno::retry::{Retry, RetryError};
-use derrno::{Facts, Operation};
+use derrno::{Facts, Operation, Status, codes::nats};
+use derrno_clients::Error;
 
 /// Stores a message once, and returns its sequence number. The ID can be a UUID.
 pub async fn publish(
@@ -14,13 +15,17 @@ pub async fn publish(
     id: u128,
     duplicate_window: Duration,
     facts: Facts,
-) -> Result<u64, RetryError<PublishError>> {
+) -> Result<u64, RetryError<Error>> {
     let message = message.message_id(id.to_string());
     Retry::new(duplicate_window / 2, Operation::UNIQUE)
         .dedup_window(duplicate_window)
         .facts(facts)
-        .classify_with(derrno_clients::from_error)
         .run_async(tokio::time::sleep, |_| async {
+            // While it reconnects, async-nats would queue the message, even beyond the window.
+            if js.client().connection_state() != async_nats::connection::State::Connected {
+                let offline = Status::from_code(nats::CONNECTION_DISCONNECTED);
+                return Err(Error::new(offline.with_facts(Facts::NOT_SENT)));
+            }
             let ack = js.send_publish(subject.to_owned(), message.clone()).await?;
             Ok(ack.await?.sequence)
         })
