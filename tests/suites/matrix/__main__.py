@@ -12,6 +12,7 @@ import pathlib
 import queue
 import resource
 import runpy
+import shutil
 import sys
 import tempfile
 import time
@@ -199,13 +200,17 @@ def main():
     if not clients:
         choices = (f"\n  {client.name}: {', '.join(client.writes)}" for client in known)
         parser.error(f"no such client or write; choose from:{''.join(choices)}")
-    with tempfile.TemporaryDirectory(prefix="derrno-matrix-", ignore_cleanup_errors=True) as home:
+    # A TemporaryDirectory would be deleted by the first forked process that exits.
+    home = tempfile.mkdtemp(prefix="derrno-matrix-")
+    try:
         commands = {}
         for client in clients:
             scratch = pathlib.Path(home, client.language)
             scratch.mkdir(exist_ok=True)
             commands[client] = client.command(scratch)
         failed = run_systems(commands, pathlib.Path(home), options)
+    finally:
+        shutil.rmtree(home, ignore_errors=True)
     if options.client == "all" or options.record:
         if not table.is_current("code only", table.code_only(languages), options.record):
             failed.append("the table")
