@@ -100,7 +100,7 @@ struct derrno_attempt {
     // See derrno_retry_report_unsent().
     bool unsent;
     // The verdict to act on, if you know more than the code shows. It cannot turn a failure into a
-    // success.
+    // success, and a listed code keeps its doubt, which only facts and `unsent` clear.
     derrno_verdict verdict;
 };
 
@@ -187,7 +187,12 @@ static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t leng
 static inline void derrno_retry_report_attempt(struct derrno_retry *retry,
                                                struct derrno_attempt attempt) {
     const derrno_verdict own = derrno_classify(attempt.status);
-    const derrno_verdict verdict = attempt.verdict ? attempt.verdict : own;
+    derrno_verdict verdict = attempt.verdict ? attempt.verdict : own;
+    if (attempt.verdict && derrno_in_doubt(own) && !derrno_is_unlisted(own)) {
+        const uint8_t doubt = derrno_doubt(own) | derrno_doubt(verdict);
+        verdict = DERRNO_WITH_EFFECT(verdict, DERRNO_EFFECT_MAYBE_APPLIED);
+        if (doubt < DERRNO_DOUBT_UNKNOWN) verdict = DERRNO_SET_(verdict, DERRNO_DOUBT_BITS_, doubt);
+    }
     if (derrno_is_ok(own) && derrno_is_ok(verdict) && !attempt.unsent) {
         derrno_request_report_success(&retry->request_, retry->budget_);
     } else {

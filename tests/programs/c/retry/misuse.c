@@ -124,6 +124,15 @@ static void only_a_successful_code_is_a_success(void) {
     }
 }
 
+static void only_facts_clear_the_doubt_of_a_listed_code(void) {
+    struct derrno_attempt attempt = {.status = LOST, .verdict = DERRNO_VERDICT_BUSY};
+    DERRNO_RETRY(&retry, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempt);
+    ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
+    attempt.status = derrno_with_facts(LOST, DERRNO_FACT_NOT_SENT);
+    DERRNO_RETRY(&retry, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempt);
+    CHECK(derrno_retry_outcome(&retry) == DERRNO_FAILED);
+}
+
 static void missing_and_extra_reports(void) {
     DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_IDEMPOTENT) continue;
     ENDED(IN_DOUBT, MISUSE, 1);
@@ -261,6 +270,7 @@ int main(void) {
     verify();
     invalid_options();
     only_a_successful_code_is_a_success();
+    only_facts_clear_the_doubt_of_a_listed_code();
     missing_and_extra_reports();
     reuse();
     retry_after();
