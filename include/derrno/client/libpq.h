@@ -108,9 +108,12 @@ static inline struct derrno_status derrno_libpq_result_(const PGconn *conn, PGre
     const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
     const ExecStatusType status = PQresultStatus(result);
     if (state != DERRNO_NULL_) {
-        const struct derrno_status code =
-            derrno_from_sqlstate(state, PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED),
-                                 PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY));
+        const char *severity = PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED);
+        const struct derrno_status code = derrno_from_sqlstate(
+            state, severity, PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY));
+        // Such a code says why the session ended, which can happen after a commit.
+        if (severity && (strcmp(severity, "FATAL") == 0 || strcmp(severity, "PANIC") == 0))
+            return derrno_libpq_code_(DERRNO_SQLSTATE_CONNECTION_FAILURE);
         return status == PGRES_FATAL_ERROR ? derrno_failure_(code) : code;
     }
     // An aborted command in a pipeline did not run, because an earlier one failed.

@@ -68,6 +68,18 @@ static void report_rows(const char *what, struct derrno_status code) {
     PQclear(result);
 }
 
+// The server commits, and then fails to convert the notification for this client.
+static void fatal_after_commit(void) {
+    PGconn *conn = connect_as("derrno", "postgres", NULL);
+    PQclear(run(conn, "SET client_encoding = LATIN1; LISTEN c"));
+    PQsendQuery(conn, "INSERT INTO child SELECT 1 FROM pg_notify('c', chr(8364))");
+    PQclear(PQgetResult(conn));
+    PGresult *result = PQgetResult(conn);
+    report_rows("a FATAL error after the commit", derrno_from_libpq(conn, result));
+    PQclear(result);
+    PQfinish(conn);
+}
+
 static void asynchronous_calls(void) {
     const char *good = "INSERT INTO child VALUES (1)", *bad = "INSERT INTO child VALUES (99)";
     PGconn *conn = connect_as("derrno", "postgres", NULL);
@@ -240,6 +252,7 @@ int main(int count, char **arguments) {
 
     asynchronous_calls();
     unusable_connections();
+    fatal_after_commit();
     PQenterPipelineMode(admin);
     PQsendQueryParams(admin, "SELEC 1", 0, NULL, NULL, NULL, NULL, 0);
     PQsendQueryParams(admin, "SELECT 1", 0, NULL, NULL, NULL, NULL, 0);
