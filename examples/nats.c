@@ -51,11 +51,7 @@ static enum derrno_outcome publish(natsConnection *nc, jsCtx *js, const char *su
         jsErrCode js_error = 0;
         natsStatus status =
             js_Publish(&ack, js, subject, text, (int)strlen(text), &options, &js_error);
-        struct derrno_status code = derrno_from_nats(status, &js_error);
-        if (status == NATS_OK && ack->Sequence == 0) {
-            // nats.c accepts any JSON object as an acknowledgment, even from a plain subscriber.
-            code = derrno_from_nats(NATS_ERR, NULL);
-        }
+        struct derrno_status code = derrno_from_nats_publish(status, ack, &js_error);
         jsPubAck_Destroy(ack);
         derrno_retry_report(&retry, code);
         if (!derrno_succeeded(code)) {

@@ -3,9 +3,10 @@
 // The adapter for nats.c. If nats.h is not installed as <nats/nats.h>, include it before this
 // header.
 //
+//     jsPubAck *ack = NULL;
 //     jsErrCode js_err = 0;
 //     natsStatus status = js_Publish(&ack, js, subject, data, length, NULL, &js_err);
-//     struct derrno_status code = derrno_from_nats(status, &js_err);
+//     struct derrno_status code = derrno_from_nats_publish(status, ack, &js_err);
 #ifndef DERRNO_CLIENT_NATS_H
 #define DERRNO_CLIENT_NATS_H
 
@@ -34,6 +35,16 @@ static inline struct derrno_status derrno_from_nats(natsStatus status, const jsE
     return derrno_from_nats_client(DERRNO_CAST(int32_t, status),
                              js_err ? DERRNO_CAST(int32_t, *js_err) : 0,
                              last == status ? text : DERRNO_NULL_);
+}
+
+// Like derrno_from_nats(), for js_Publish() and js_PublishMsg(). nats.c accepts any JSON object as
+// an acknowledgment, even from a plain subscriber, so NATS_OK is in doubt unless `ack` has a
+// sequence number. A NULL `ack` is never a success.
+static inline struct derrno_status derrno_from_nats_publish(natsStatus status, const jsPubAck *ack,
+                                                            const jsErrCode *js_err) {
+    if (status == NATS_OK && (ack == DERRNO_NULL_ || ack->Sequence == 0))
+        return derrno_from_nats_client(DERRNO_CAST(int32_t, NATS_ERR), 0, DERRNO_NULL_);
+    return derrno_from_nats(status, js_err);
 }
 
 // Returns the status for the result of natsConnection_Connect() or natsConnection_ConnectTo(). No

@@ -18,8 +18,10 @@ static void must(natsStatus status) {
 
 static struct derrno_status publish(const char *what, const char *subject, jsPubOptions *options) {
     jsErrCode why = 0;
-    const natsStatus status = js_Publish(NULL, js, subject, "", 0, options, &why);
-    const struct derrno_status code = derrno_from_nats(status, &why);
+    jsPubAck *ack = NULL;
+    const natsStatus status = js_Publish(&ack, js, subject, "", 0, options, &why);
+    const struct derrno_status code = derrno_from_nats_publish(status, ack, &why);
+    jsPubAck_Destroy(ack);
     advise(what, code);
     return code;
 }
@@ -30,10 +32,10 @@ static void not_stored(jsCtx *context, jsPubAckErr *error, void *closure) {
     stored_late = 1;
 }
 
-static void reply_with_a_wrong_type(natsConnection *connection, natsSubscription *subscription,
-                                    natsMsg *request, void *closure) {
-    (void)subscription, (void)closure;
-    must(natsConnection_PublishString(connection, natsMsg_GetReply(request), "{\"error\":1}"));
+static void reply(natsConnection *connection, natsSubscription *subscription, natsMsg *request,
+                  void *text) {
+    (void)subscription;
+    must(natsConnection_PublishString(connection, natsMsg_GetReply(request), text));
     natsMsg_Destroy(request);
 }
 
@@ -84,9 +86,12 @@ int main(int count, char **arguments) {
     advise("no responders",
            derrno_from_nats(natsConnection_RequestString(&message, nc, "nobody", "", 60000), NULL));
     natsSubscription *responder;
-    must(natsConnection_Subscribe(&responder, nc, "odd", reply_with_a_wrong_type, NULL));
+    must(natsConnection_Subscribe(&responder, nc, "odd", reply, (char[]){"{\"error\":1}"}));
     publish("a response with a field of the wrong type", "odd", NULL);
     publish("an invalid argument", "odd", &(jsPubOptions){.MaxWait = -1});
+    natsSubscription_Destroy(responder);
+    must(natsConnection_Subscribe(&responder, nc, "plain", reply, (char[]){"{\"ok\":true}"}));
+    publish("a response from a plain subscriber", "plain", NULL);
     natsSubscription_Destroy(responder);
     jsCtx_Destroy(js);
     natsConnection_Destroy(nc);

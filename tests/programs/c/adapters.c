@@ -143,6 +143,7 @@ static void nats(void) {
     const jsPubAckErr empty = {0};
     CHECK_IN_DOUBT(derrno_from_nats_async(&empty));
     CHECK_IN_DOUBT(derrno_from_nats_async(NULL));
+    CHECK_IN_DOUBT(derrno_from_nats_publish(NATS_OK, NULL, NULL));
 }
 
 static void zookeeper(void) {
