@@ -33,7 +33,8 @@ func InDoubt(err error, facts ...Facts) bool {
 }
 
 // MayRetry reports whether [Request.Do] would make another attempt if the first failed with err.
-// It is false for nil, an unrecognized error and a contradictory operation.
+// It is false for nil, an unrecognized error, a contradictory operation, and the error of a Request
+// that ended in doubt.
 //
 // It sees one error at a time. If you retry an error that is [InDoubt], the request stays in doubt
 // until an attempt succeeds, whatever the later errors say.
@@ -119,7 +120,8 @@ type call struct {
 	context uint16  // of an errno
 	depth   uint16
 
-	isTransaction bool // the attempt is a whole transaction
+	isTransaction bool  // the attempt is a whole transaction
+	innerDoubt    *bool // if not nil, it is set when a nested Request ended in doubt
 }
 
 // causes appends a status for each innermost error. There is at least one, and none is a success.
@@ -143,6 +145,9 @@ func (c call) walk(all []Status, err error) []Status {
 	case *requestError: // the request knows about all attempts, so its outcome overrides the last
 		if e.doubt != 0 {
 			c.doubt = DoubtUnknown // a fact about one attempt must not clear it
+			if c.innerDoubt != nil && c.facts&FactNotSent == 0 {
+				*c.innerDoubt = true
+			}
 		}
 		all = call{depth: c.depth, own: c.own}.walk(all, e.last)
 		for i := first; i < len(all); i++ {

@@ -15,7 +15,8 @@ type Request struct {
 	Operation Operation
 	// Facts must be true of every attempt. Use WithFacts for one error, as with FactNotSent.
 	Facts Facts
-	// Send sends the request once. It is required. Its context ends when it returns.
+	// Send sends the request once, and waits for its response. It is required. Its context ends
+	// when it returns.
 	//
 	// With OpTransaction, add FactBeforeCommit to the error of a statement that precedes the
 	// commit, and roll back or close the connection. The attempt was then not applied.
@@ -62,7 +63,7 @@ const (
 // context.Canceled, context.DeadlineExceeded or [ErrBudget] if that ended the request.
 //
 // Nothing is sent once ctx has ended, or if fields are negative or contradict each other.
-// Cancellation stops the request at once. A deadline does not: a request in doubt calls Verify at
+// No call starts after cancellation. A deadline is different: a request in doubt calls Verify at
 // least once, and can overrun by that call. An expired context cannot be cancelled, so use Timeout
 // instead of a deadline if cancellation must interrupt that call too.
 func (r Request) Do(ctx context.Context) error {
@@ -119,7 +120,7 @@ func (l *loop) attempt(parent context.Context) {
 	}
 	ctx, cancel := withTimeout(parent, l.AttemptTimeout)
 	defer cancel()
-	if l.last = l.Send(ctx); l.last == nil {
+	if l.last = withContextError(ctx, l.Send(ctx)); l.last == nil {
 		l.step = done
 		l.Budget.recordSuccess()
 		return
@@ -155,7 +156,7 @@ func (l *loop) check(parent context.Context) {
 		}
 	})()
 	answer, err := l.Verify(ctx)
-	v := FromError(err).Verdict
+	v := FromError(withContextError(ctx, err)).Verdict
 	if l.verified(answer, v); l.step != verify {
 		l.readyAt = l.resendAt
 		return
@@ -168,6 +169,16 @@ func (l *loop) check(parent context.Context) {
 	}
 	l.followUps++
 	l.readyAt = l.after(l.followUps, longest)
+}
+
+// withContextError marks a call that returned context.Cause as interrupted. A cause is often the
+// error of another request, as in an errgroup, and says nothing about this one.
+func withContextError(ctx context.Context, err error) error {
+	if ended := ctx.Err(); ended != nil && context.Cause(ctx) != ended &&
+		errors.Is(err, context.Cause(ctx)) {
+		return fmt.Errorf("%w: %w", ended, err)
+	}
+	return err
 }
 
 func withTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {

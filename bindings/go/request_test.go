@@ -278,3 +278,30 @@ func TestNothingIsSentIfTheRequestIsInvalidOrTheContextHasEnded(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestAnOuterLoopDoesNotRepeatAWriteInDoubt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		inner := WithKind(once(OpWrite, timeout), KindUnavailable)
+		for _, op := range []Operation{OpRead, OpWrite, OpIdempotent, OpUnique} {
+			calls := 0
+			send := func(context.Context) error { calls++; return inner }
+			err := Request{Operation: op, Timeout: time.Second, Send: send}.Do(t.Context())
+			if calls != 1 || !InDoubt(err) || MayRetry(inner, op) {
+				t.Errorf("%v: %d calls: %v", op, calls, err)
+			}
+		}
+	})
+}
+
+func TestTheCauseOfAContextIsNotTheResponse(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		send := func(ctx context.Context) error { <-ctx.Done(); return context.Cause(ctx) }
+		for _, cause := range []error{rejected, unsent, WithFacts(context.DeadlineExceeded, FactRead)} {
+			ctx, cancel := context.WithTimeoutCause(t.Context(), time.Second, cause)
+			defer cancel()
+			if err := (Request{Send: send}).Do(ctx); !InDoubt(err) || !errors.Is(err, cause) {
+				t.Error(err)
+			}
+		}
+	})
+}

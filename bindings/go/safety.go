@@ -87,11 +87,14 @@ func (h *history) isPending() bool { return h.step != stopped && h.step != done 
 // failed records an attempt, and returns its verdict. Each member of a joined error can add doubt
 // or forbid a retry.
 func (h *history) failed(err error, facts Facts) Verdict {
-	c := call{facts: facts, isTransaction: h.op&OpTransaction != 0}
+	var innerDoubt bool
+	c := call{facts: facts, isTransaction: h.op&OpTransaction != 0, innerDoubt: &innerDoubt}
 	causes := c.causes(make([]Status, 0, usualCauses), err)
 	v := combine(causes).Verdict
 	h.wasVerified = false
 	switch isOneCall := len(causes) == 1 && h.op&(OpSeveralSteps|OpTransaction|OpRereads) == 0; {
+	case innerDoubt: // this loop's operation cannot overrule that of the write itself
+		h.doubt, h.obstacle = DoubtUnknown, stopNotIdempotent
 	case !isOneCall || v.Unlisted():
 	case v.Advice() == AdviceContinue:
 		h.step = resume
