@@ -15,7 +15,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from ._facts import NO_FACTS, Facts
+from ._facts import NO_FACTS, Doubt, Facts
 from ._native import Status, by_text, from_fluss, from_sqlstate
 from ._traceback import CLIENT_CONNECTS, SOCKET_CONNECTS, calls_of, passed_through
 
@@ -43,6 +43,11 @@ def read(error: BaseException, facts: Facts) -> Status | None:
                 return unknown(note, status.native)
             return status.with_facts(_assumed_facts(error, status, facts))
     return None
+
+
+def is_from_client(error: BaseException) -> bool:
+    """Returns whether a known client raised the exception, which then accounts for its causes."""
+    return any(call.package in _READERS for call in calls_of(error)[-1:])
 
 
 def _assumed_facts(error: Any, status: Status, known: Facts) -> Facts:
@@ -178,8 +183,19 @@ def _sqlstate(error: Any, kind: type) -> Status | None:
     if not isinstance(state, str):
         return None
     if diag := getattr(error, "diag", None):
-        return from_sqlstate(state, diag.severity_nonlocalized or "", diag.message_primary or "")
-    return from_sqlstate(state, error.severity_en or "", error.message or "")
+        severity, message = diag.severity_nonlocalized, diag.message_primary
+    else:
+        severity, message = error.severity_en, error.message
+    status = from_sqlstate(state, severity or "", message or "")
+    if severity not in ("FATAL", "PANIC") or passed_through(error, _ASYNCPG_LOGIN):
+        return status
+    # The code says why the session ended, which can happen after a commit. It is kept only if it
+    # already describes a lost connection.
+    is_kept = status.advice == "reconnect" and status.doubt & (Doubt.COMMIT | Doubt.UNKNOWN)
+    return status if is_kept or status.effect == "applied" else Status("sqlstate", "08006")
+
+
+_ASYNCPG_LOGIN = {"asyncpg.connection": {"connect"}}
 
 
 def _libpq(error: Any, kind: type) -> Status | None:

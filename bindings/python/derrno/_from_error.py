@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from ._clients import ERROR_STATUSES, read, unknown
+from ._clients import ERROR_STATUSES, is_from_client, read, unknown
 from ._facts import NO_FACTS, Doubt, Facts, attached, checked
 from ._native import Code, Status, context_names, status_domains
-from ._traceback import visible_facts
+from ._traceback import being_handled, visible_facts
 
 
 def from_error(
@@ -33,6 +33,7 @@ def from_error(
     to 599) that accompanied a Fauna or JetStream code. It replaces any context that the status has.
 
     To classify an exception of your own, give it a `derrno_status` attribute that holds a `Status`.
+    If it replaces a recognized exception that is in doubt, it gets `SEVERAL_STEPS` to stay so.
     An unrecognized exception has the status of its `__cause__`. An exception group has that of the
     member that is least safe to retry, plus `SEVERAL_STEPS`, because other tasks may have written.
 
@@ -148,13 +149,46 @@ def wraps_doubt(error: BaseException, seen: tuple[int, ...] = ()) -> bool:
     )
 
 
+def known_doubt(error: BaseException, facts: Facts, outer: BaseException | None = None) -> Doubt:
+    """Returns the doubt of the recognized exceptions among `error` and those that it replaced,
+    other than `outer`.
+    """
+    if isinstance(error, LoopInDoubt):
+        return Doubt.UNKNOWN
+    facts |= visible_facts(error) | attached(error)
+    status, doubt = read(error, facts), Doubt(0)
+    if status is not None and status.domain:
+        doubt = _risk(status.with_facts(facts))
+        if is_from_client(error) and not hasattr(error, "derrno_status"):
+            return doubt
+        facts |= status.facts & ~Facts.READ
+    if _members(error):
+        doubt |= Doubt.EARLIER_STEP
+    for inner in _unwrap(error) or (being_handled(error),):
+        if inner is not None and inner is not outer:
+            doubt |= known_doubt(inner, facts, outer)
+    return doubt
+
+
+def keep_doubt(status: Status, error: BaseException, facts: Facts) -> Status:
+    """Returns the status for `error` with the doubt that it would hide. Only facts clear doubt."""
+    status = status.with_facts(facts)
+    hidden = known_doubt(error, facts | status.facts & ~Facts.READ) & ~_risk(status)
+    is_needed = hidden and Doubt.UNKNOWN not in _risk(status)
+    return status.with_facts(Facts.SEVERAL_STEPS if is_needed else NO_FACTS)
+
+
+def _risk(status: Status) -> Doubt:
+    return Doubt(0) if status.effect == "not_applied" else status.doubt or Doubt.UNKNOWN
+
+
 def _from_exception(error: BaseException, facts: Facts) -> Status:
     if wraps_doubt(error):
         return unknown(f"a retry loop has already stopped in doubt ({error})")
     facts |= visible_facts(error) | attached(error)
     status = read(error, facts)
     if status is not None:
-        return status.with_facts(facts) if status.domain else status
+        return keep_doubt(status, error, facts) if status.domain else status
     if _members(error):
         facts |= Facts.SEVERAL_STEPS
     if getattr(getattr(error, "last_attempt", None), "attempt_number", 1) > 1:  # tenacity

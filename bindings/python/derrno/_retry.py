@@ -8,7 +8,6 @@ import contextvars
 import enum
 import functools
 import inspect
-import io
 import logging
 import math
 import os
@@ -19,10 +18,12 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from typing import Any, Final, Generic, ParamSpec, TypeAlias, TypeVar, cast
 
 from ._facts import NO_FACTS, Doubt, Facts, checked
-from ._from_error import LoopInDoubt, from_error, wraps_doubt
+from ._from_error import LoopInDoubt, from_error, keep_doubt, known_doubt, wraps_doubt
 from ._native import Budget, Status, Options, Request, doubt_message
 from ._native import now as _now
-from ._traceback import hidden_by_cleanup
+from ._traceback import contexts, hidden_by_cleanup
+from ._transaction import commits
+from ._values import finished, is_consumed_by_use, not_awaitable
 from ._words import Lost, Operation, StopReason
 
 P = ParamSpec("P")
@@ -103,6 +104,7 @@ class Attempt:
 
     def __init__(self, run: _Run) -> None:
         self._run = run
+        self._commits: list[object] = []
         self.number: int = run.request.attempts
 
     @property
@@ -124,9 +126,12 @@ class Attempt:
         if self._entered:
             raise RuntimeError("an attempt can be used only once; take the next one from the loop")
         self._entered, self._outer = True, sys.exc_info()[1]
+        self._token = commits.set((*commits.get(), self._commits))
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
+        with contextlib.suppress(ValueError):  # a generator can end the block in another context
+            commits.reset(self._token)
         if error is None:
             self._run.request.report_success()
         elif isinstance(error, Exception):  # not a cancelled task or KeyboardInterrupt
@@ -193,6 +198,9 @@ class retry:
     - `sleep`: replaces `time.sleep` or `asyncio.sleep`. The delay counts as elapsed when it
       returns, so a test can pass `lambda seconds: None`.
 
+    Neither `not_applied` nor `classify_with` clears the doubt of a recognized exception, even one
+    that was caught and replaced. Only facts do.
+
     An exception from `retry_after`, `on_retry`, `classify_with` or `sleep` cancels the request.
     """
 
@@ -255,13 +263,13 @@ class retry:
         async def call_async(*args: P.args, **kwargs: P.kwargs) -> Any:
             async for attempt in _Run(self, args, kwargs):
                 with attempt:
-                    attempt.result = await cast(Awaitable[Any], function(*args, **kwargs))
+                    attempt.result = finished(await cast(Awaitable[Any], function(*args, **kwargs)))
             return attempt.result
 
         def call(*args: P.args, **kwargs: P.kwargs) -> Any:
             for attempt in _Run(self, args, kwargs):
                 with attempt:
-                    attempt.result = _not_awaitable(function(*args, **kwargs))
+                    attempt.result = finished(not_awaitable(function(*args, **kwargs)))
             return attempt.result
 
         wrapper = call_async if inspect.iscoroutinefunction(function) else call
@@ -282,11 +290,12 @@ class _Run:
     error: Exception | None = None
     status = Status(0, 0)
     note = ""
+    inner_doubt = False  # a nested loop ended in doubt, which the engine ignores for a read
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
 
     def __init__(self, options: retry, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
         for argument in (*args, *kwargs.values()):
-            if _is_consumed_by_use(argument):
+            if is_consumed_by_use(argument):
                 kind = type(argument).__name__
                 raise TypeError(f"a retry would find this {kind} empty; pass a list or bytes")
         self.options, self.args, self.kwargs = options, args, kwargs
@@ -328,7 +337,7 @@ class _Run:
         result = function(*args, **kwargs)
         if self.is_async and inspect.isawaitable(result):
             return await result
-        return _not_awaitable(result)
+        return not_awaitable(result)
 
     async def next(self) -> Attempt | None:
         """Returns the next attempt, or None if the request has finished."""
@@ -375,19 +384,27 @@ class _Run:
         # A nested loop's doubt is an unknown error, whatever a custom classifier would say.
         custom = None if wraps_doubt(error) else self.options._classify
         status = custom(error) if custom else None
-        return from_error(error, facts=self.options._facts) if status is None else status
+        if status is None:
+            return from_error(error, facts=self.options._facts)
+        return keep_doubt(status, error, self.options._facts)
 
     async def report(self, attempt: Attempt, error: Exception, unsent: bool) -> None:
         options, request = self.options, self.request
         self.error, self.note = error, ""
-        if isinstance(error, options._not_applied) and not wraps_doubt(error):
-            self.status = attempt.status = Status(0, 0)
-            return request.report_not_applied(self.now())
-        status = self.classify(error)
+        self.inner_doubt = not unsent and any(map(wraps_doubt, contexts(error, attempt._outer)))
+        if self.inner_doubt or isinstance(error, options._not_applied):
+            status = self.status = attempt.status = Status(0, 0)
+            doubt = known_doubt(error, options._facts, attempt._outer)
+            if not (doubt or self.inner_doubt or attempt._commits):
+                return request.report_not_applied(self.now())
+        else:
+            status = self.classify(error)
+        if attempt._commits:
+            status = status.with_facts(Facts.SEVERAL_STEPS)
         delay = options._retry_after and options._retry_after(error)
         for hidden in hidden_by_cleanup(error, attempt._outer):
             earlier = self.classify(hidden)
-            if wraps_doubt(hidden) or earlier.domain and earlier.effect != "not_applied":
+            if earlier.domain and earlier.effect != "not_applied":
                 status = status.with_facts(Facts.SEVERAL_STEPS)
         status = request.report_failure(status, unsent, delay or 0, self.now(), _random())
         self.status = attempt.status = status
@@ -413,7 +430,7 @@ class _Run:
                 "but must return derrno.Found(result), derrno.NOT_FOUND or derrno.RULED_OUT"
             )
             return Status(0, 0)
-        self.note = f"verify returned {answer.name}"
+        self.note, self.inner_doubt = f"verify returned {answer.name}", False
         return answer.value
 
     def finish(self) -> None:
@@ -423,6 +440,7 @@ class _Run:
         if self.error is None:
             raise Cancelled("the request was cancelled before its first attempt")
         attempts, doubt = self.request.attempts, Doubt(self.request.doubt)
+        doubt = Doubt.UNKNOWN if self.inner_doubt else doubt
         summary = f"after {attempts} attempt{'s' * (attempts != 1)} ({stop_reason[1]})"
         note = f"; {self.note}" if self.note else ""
         if not doubt:
@@ -448,24 +466,6 @@ def _check_callable(**options: Callable[..., object] | None) -> None:
     for name, value in options.items():
         if not (value is None or callable(value)):
             raise TypeError(f"{name} must be a function, not {value!r}")
-
-
-def _is_consumed_by_use(argument: object) -> bool:
-    if isinstance(argument, io.IOBase):
-        return not argument.closed and argument.readable()
-    if hasattr(type(argument), "fetchone") and not hasattr(type(argument), "execute"):
-        return True  # the result of a query
-    # A database cursor is an iterator too, but it can be used again.
-    is_plain = type(argument).__module__ in ("builtins", "itertools", "_csv")
-    return is_plain and isinstance(argument, Iterator | AsyncIterator)
-
-
-def _not_awaitable(result: R) -> R:
-    if inspect.iscoroutine(result):
-        result.close()
-    if inspect.isawaitable(result):
-        raise TypeError("a blocking loop cannot await; decorate an `async def`, or use `async for`")
-    return result
 
 
 def _random() -> int:

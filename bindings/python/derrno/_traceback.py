@@ -33,6 +33,23 @@ def calls_of(error: BaseException) -> list[Call]:
     return [Call(str(frame.f_globals.get("__name__")), frame.f_code.co_name) for frame, _ in frames]
 
 
+def being_handled(error: BaseException) -> BaseException | None:
+    """Returns the exception that the failed call was handling when it raised `error`, even with
+    `from None`. One that an outer caller was already handling has nothing to do with the call.
+    """
+    caught = getattr(error.__context__, "__traceback__", None)
+    frames = (frame for frame, _ in traceback.walk_tb(error.__traceback__))
+    return error.__context__ if caught and caught.tb_frame in frames else None
+
+
+def contexts(error: BaseException, outer: BaseException | None) -> list[BaseException]:
+    """Returns the exception and those that led to it, back to but excluding `outer`."""
+    chain = [error]
+    while (context := chain[-1].__context__) not in (None, outer, *chain):
+        chain.append(cast(BaseException, context))
+    return chain
+
+
 def hidden_by_cleanup(error: BaseException, outer: BaseException | None) -> list[Exception]:
     """Returns the exceptions that the application was handling when `error` was raised, as when a
     rollback fails after a commit. `outer` was being handled before the attempt began.
@@ -40,10 +57,7 @@ def hidden_by_cleanup(error: BaseException, outer: BaseException | None) -> list
     Exceptions that a client or the standard library caught are left out, because the error that it
     raised already describes them.
     """
-    chain = [error]
-    while (context := chain[-1].__context__) not in (None, outer, *chain):
-        chain.append(cast(BaseException, context))
-    hidden = []
+    chain, hidden = contexts(error, outer), []
     for later, earlier in zip(chain, chain[1:]):
         libraries = {type(each).__module__.partition(".")[0] for each in (later, earlier)}
         catcher = next((call.package for call in calls_of(earlier)), "")

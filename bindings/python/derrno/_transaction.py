@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import contextvars
 from collections.abc import Iterator
 from typing import Any
 
@@ -11,12 +12,18 @@ from ._facts import Facts, attach
 _DISCONNECTED = "UNKNOWN"  # the names are those of libpq's PQtransactionStatus()
 _FAILED = ("INERROR", _DISCONNECTED)
 
+# For each attempt in progress, the transactions that it has committed.
+commits: contextvars.ContextVar[tuple[list[object], ...]]
+commits = contextvars.ContextVar("derrno.commits", default=())
+
 
 class transaction:
     """Runs a `with` or `async with` block as one transaction of a psycopg 3 connection.
 
     If the transaction fails before its commit is sent, the exception has `Facts.BEFORE_COMMIT`, so
-    `retry(transaction=True, new_session=True)` reruns it even after a lost connection.
+    `retry(transaction=True, new_session=True)` reruns it even after a lost connection. Once it
+    has committed, any failure of the same attempt is in doubt. `psycopg.Rollback` propagates like
+    any other exception, so that the loop does not report a success.
 
     Raises TypeError for any other connection. Raises RuntimeError if the connection is already in
     a transaction, if the block ends the transaction with an SQL statement, or if it catches an
@@ -34,8 +41,9 @@ class transaction:
             self._stack.enter_context(self._connection.transaction())
         self._stack.enter_context(self._running())
 
-    def __exit__(self, *error: object) -> Any:
-        return self._stack.__exit__(*error)
+    def __exit__(self, *error: object) -> None:
+        self._stack.__exit__(*error)
+        self._record(error[1])
 
     async def __aenter__(self) -> None:
         self._stack = contextlib.AsyncExitStack()
@@ -43,8 +51,14 @@ class transaction:
             await self._stack.enter_async_context(self._connection.transaction())
         self._stack.enter_context(self._running())
 
-    async def __aexit__(self, *error: object) -> Any:
-        return await self._stack.__aexit__(*error)
+    async def __aexit__(self, *error: object) -> None:
+        await self._stack.__aexit__(*error)
+        self._record(error[1])
+
+    def _record(self, error: object) -> None:
+        if error is None:
+            for attempt in commits.get():
+                attempt.append(self)
 
     def _state(self) -> str:
         return str(self._connection.info.transaction_status.name)

@@ -1,6 +1,7 @@
 """Tests the facts that `derrno.from_error` finds, its arguments, and hostile error messages."""
 
 import asyncio
+import concurrent.futures
 import contextlib
 import copy
 import pathlib
@@ -237,6 +238,49 @@ class Wrapping(unittest.TestCase):
             self.assertEqual(str(from_error(wrap(wrap(error)))), str(from_error(error)))
         send = mock.Mock(side_effect=[wrap(Own()), "done"])
         self.assertEqual(retry(classify_with=lambda error: None)(lambda: send())(), "done")
+
+    def test_only_facts_clear_the_doubt_of_a_replaced_exception(self):
+        def replace(first, kind, style):
+            calls.append(None)
+            try:
+                raise first()
+            except Exception as error:
+                if style == "context":
+                    raise kind()
+                raise kind() from (error if style == "cause" else None)
+
+        lost, rejected = kazoo.exceptions.ConnectionLoss, kazoo.exceptions.NoNodeError
+        doubt = raised(lambda: retry(0)(throw)(lost()))
+        for kind, options in [
+            (Own, {}),
+            (kazoo.exceptions.BadVersionError, {}),
+            (KeyError, {"not_applied": KeyError}),
+            (KeyError, {"classify_with": lambda error: Own.derrno_status}),
+        ]:
+            for style in "cause", "context", "none":
+                with self.subTest(kind=kind, style=style, **options):
+                    calls, options = [], options | {"sleep": lambda seconds: None}
+                    write, read = (retry(9, each, **options)(replace) for each in ("write", "read"))
+                    self.assertRaises(InDoubt, write, lost, kind, style)
+                    self.assertRaises(InDoubt, read, lambda: doubt, kind, style)
+                    self.assertEqual(len(calls), 2)
+                    self.assertTrue(from_error(raised(lambda: replace(lost, kind, style))).in_doubt)
+                    self.assertRaises(kind, write, rejected, kind, style)
+                    self.assertRaises(kind, read, lost, kind, style)
+        unsent = retry(0, classify_with=lambda error: Own.derrno_status.with_facts(Facts.NOT_SENT))
+        self.assertRaises(KeyError, unsent(replace), lost, KeyError, "cause")
+        try:
+            raise doubt
+        except InDoubt:  # this happened before the request
+            self.assertRaises(Own, retry(0)(throw), Own())
+
+    def test_a_future_is_not_a_success(self):
+        async def start():
+            return asyncio.get_running_loop().create_future()
+
+        for future in concurrent.futures.Future, kazoo.client.KazooClient().handler.async_result:
+            self.assertRaisesRegex(InDoubt, "wait for", retry()(future))
+        self.assertRaisesRegex(InDoubt, "wait for", asyncio.run, retry()(start)())
 
     def test_an_own_status_must_be_a_failure(self):
         error = Own()

@@ -2,7 +2,11 @@
 but loses the response.
 """
 
+import sys
+
 import derrno
+
+sys.modules["kazoo.exceptions"] = sys.modules[__name__]  # kazoo need not be installed
 
 
 class ConnectionLoss(Exception):

@@ -344,7 +344,7 @@ class Usage(unittest.TestCase):
         Failed.__module__ = "client"
         self.addCleanup(setattr, Failed, "__module__", __name__)
         self.assertEqual(attempts(TimeoutError()), (InDoubt, False))
-        self.assertEqual(attempts(TimeoutError(), translate=True), (Failed, True))
+        self.assertEqual(attempts(TimeoutError(), translate=True), (InDoubt, False))
         try:
             raise TimeoutError
         except TimeoutError:  # this happened before the request
