@@ -1,14 +1,20 @@
 """Exactly-once writes to JetStream with nats-py. docs/systems/nats.md explains them."""
 
 import json
+import re
 
 import derrno
+import nats
 
 
 async def publish(js, subject, payload, message_id, window, **options):
-    assert message_id.strip(), "the server ignores an empty ID"
-    send = derrno.retry(window / 2, "unique", dedup_window=window, **options)(js.publish)
-    return await send(subject, payload, headers={"Nats-Msg-Id": message_id})
+    if not re.fullmatch("[!-~]+", message_id):  # any other ID could be ignored or changed
+        raise ValueError(f"invalid message ID {message_id!r}")
+    async for attempt in derrno.retry(window / 2, "unique", dedup_window=window, **options):
+        with attempt:
+            if js._nc.is_reconnecting:  # a copy could wait in the buffer until the window ends
+                raise nats.errors.OutboundBufferLimitError
+            return await js.publish(subject, payload, headers={"Nats-Msg-Id": message_id})
 
 
 async def increment(kv, key, worker, token, timeout=30, **options):

@@ -1,5 +1,7 @@
 """Exactly-once writes to PostgreSQL with psycopg. docs/systems/postgresql.md explains them."""
 
+from inspect import isawaitable
+
 import psycopg
 from derrno import retry, transaction
 
@@ -13,4 +15,6 @@ def write_once(conninfo, request_id, write, timeout=30, **options):
     for attempt in retry(timeout, "idempotent", transaction=True, new_session=True, **options):
         with attempt, psycopg.connect(conninfo) as db, transaction(db):
             if db.execute(CLAIM, [request_id]).rowcount:
-                write(db)
+                result = write(db)
+                if isawaitable(result):  # the ID would be committed without its write
+                    raise TypeError("write must not be async")

@@ -8,6 +8,8 @@ from kazoo.exceptions import NodeExistsError, RolledBackError
 
 
 def create(zk, parent, request_id, data, timeout=30, **options):
+    if not str(request_id).strip("/"):  # the path would be that of the parent, which exists
+        raise ValueError("the request ID is empty")
     for attempt in derrno.retry(timeout, "idempotent", new_session=True, **options):
         with attempt, suppress(NodeExistsError):  # an earlier copy created it
             zk.create(f"{parent}/{request_id}", data)
@@ -32,6 +34,8 @@ def set_locked(zk, lock, path, data, timeout=30, **options):
 
 def create_sequential(zk, parent, data, token, timeout=30, **options):
     """Creates a sequential node once. Choose a new token for each node."""
+    if not str(token).strip("/"):
+        raise ValueError("the token is empty")
     for attempt in derrno.retry(timeout, "idempotent", new_session=True, **options):
         with attempt, suppress(NodeExistsError):
             transaction = zk.transaction()

@@ -1,5 +1,6 @@
 """Runs the recipe in situations that a timer or a plain read gets wrong. Argument: a free port."""
 
+import asyncio
 import concurrent.futures
 import contextlib
 import sys
@@ -109,7 +110,7 @@ show("a conflict in one statement of a transaction", conflict(retry_one_statemen
 print("transactions counted:", link.value("SELECT orders FROM totals"))
 
 
-def misuse(item, *statements, begin=False):
+def misuse(item, *statements, begin=False, then="SELECT 1"):
     """psycopg's own block returns normally from several of these, without having committed."""
     for attempt in derrno.retry(TIMEOUT, transaction=True, new_session=True):
         with attempt, contextlib.closing(psycopg.connect(CONNINFO)) as db:
@@ -122,6 +123,7 @@ def misuse(item, *statements, begin=False):
                         raise statement
                     with contextlib.suppress(psycopg.OperationalError, psycopg.DataError):
                         db.execute(statement)
+            db.execute(then)
 
 
 TERMINATE = "SELECT pg_terminate_backend(pg_backend_pid())"
@@ -131,6 +133,26 @@ show("the block commits", pool.submit(misuse, 13, "COMMIT"), 13)
 show("the block commits and fails", pool.submit(misuse, 14, "COMMIT; SELECT missing"), 14)
 show("another call in the block times out", pool.submit(misuse, 15, TimeoutError()), 15)
 show("a transaction is already open", pool.submit(misuse, 16, begin=True), 16)
+show("the block raises Rollback", pool.submit(misuse, 17, psycopg.Rollback()), 17)
+show("a read fails after the commit", pool.submit(misuse, 18, then="SELECT 1 / 0"), 18)
+with contextlib.closing(asyncio.sleep(0)) as coroutine:
+    show("an async write", pool.submit(write_once, CONNINFO, "19", lambda db: coroutine), 19)
+show("the same ID after that", pool.submit(insert, 19), 19)
+
+
+def fatal_after_commit(item, has_id):
+    """The server commits, and then fails to convert the notification for this client."""
+    sql = f"INSERT INTO orders VALUES ({item}); LISTEN c; SELECT pg_notify('c', chr(8364))"
+    conninfo = f"{CONNINFO} client_encoding=LATIN1"
+    if has_id:
+        return write_once(conninfo, str(item), lambda db: db.execute(sql), TIMEOUT)
+    for attempt in derrno.retry(TIMEOUT, transaction=True, new_session=True):
+        with attempt, psycopg.connect(conninfo) as db, derrno.transaction(db):
+            db.execute(sql)
+
+
+show("a FATAL error follows the commit", pool.submit(fatal_after_commit, 20, False), 20)
+show("the same with an ID", pool.submit(fatal_after_commit, 21, True), 21)
 
 
 def overrun(item):

@@ -18,6 +18,7 @@ import re
 import subprocess
 import sys
 import threading
+import unittest
 from types import SimpleNamespace
 from unittest.mock import AsyncMock, Mock
 
@@ -27,6 +28,7 @@ from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing
 EXAMPLE = re.compile(
     r"^(?:<!-- (examples/\S+) -->\n+)?```python\n(.*?)^```\n(?:\n```text\n(.*?)^```)?", re.M | re.S
 )
+raises = unittest.TestCase().assertRaises
 
 
 def losing(error):
@@ -116,7 +118,7 @@ async def nats(directory):
     log = pathlib.Path(directory, "tls.log")
     Server(command, log, lambda: "Server is ready" in log.read_text()).up()
 
-    yield {
+    names = {
         "nc": connection,
         "js": connection.jetstream(timeout=TIMEOUT),
         "producer": producer.jetstream(timeout=TIMEOUT),
@@ -124,6 +126,10 @@ async def nats(directory):
         "tls_url": f"tls://127.0.0.1:{tls_port}",
         "lose_response": losing(TimeoutError),
     }
+    yield names
+    for message_id in "", " ", "order-1 ", "a\nb":
+        with raises(ValueError):
+            await names["publish"](names["js"], "orders.new", b"", message_id, 120)
     await connection.close()
     await producer.close()
 
@@ -138,6 +144,9 @@ async def zookeeper(directory):
     )
     client.start(TIMEOUT)
     yield (names := {"zk": client, "lose_response": losing(ConnectionLoss)})
+    for empty in "", "/":
+        raises(ValueError, names["create"], client, "/jobs", empty, b"")
+        raises(ValueError, names["create_sequential"], client, "/jobs", b"", empty)
 
     def create_and_update(path, data):
         """A watcher updates the new node, and the response is lost."""

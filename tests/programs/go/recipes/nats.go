@@ -12,6 +12,7 @@ import (
 	derrno "example.com/derrno/bindings/go"
 	_ "example.com/derrno/bindings/go/nats"
 
+	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 )
 
@@ -40,7 +41,11 @@ func Publish(ctx context.Context, js jetstream.JetStream, subject, id string, da
 		Operation: derrno.OpUnique, DedupWindow: window, Facts: facts,
 		AttemptTimeout: js.Options().DefaultTimeout,
 		Send: func(ctx context.Context) error {
-			_, err := js.Publish(ctx, subject, data, jetstream.WithMsgID(id))
+			if js.Conn().IsReconnecting() { // a copy could wait in the buffer until the window ends
+				return derrno.WithFacts(nats.ErrDisconnected, derrno.FactNotSent)
+			}
+			_, err := js.Publish(ctx, subject, data, jetstream.WithMsgID(id),
+				jetstream.WithRetryAttempts(0))
 			return err
 		},
 	}.Do(ctx)
