@@ -168,7 +168,13 @@ def unsent_records(kafka):
         kafka, java=[{"max.block.ms": 1000}], rdkafka=[{"topic.metadata.propagation.max.ms": 100}]
     ) as clients:
         connect(clients, topic)
-        failed = results("a missing topic", send(kafka, clients, missing))
+
+        def java_knows_the_cause():  # only if the metadata arrives within `max.block.ms`
+            sent = send(kafka, clients[:1], missing)
+            return sent[0].wait().code.name != "REQUEST_TIMED_OUT" and sent
+
+        sent = until("the Java client has the metadata", java_knows_the_cause)
+        failed = results("a missing topic", sent + send(kafka, clients[1:], missing))
         failed += results("the same topic again", send(kafka, clients[1:], missing))
         read_back(kafka, kafka.create(ANY_REPLICA, missing), absent=failed)
     with producers(kafka, java=(), rdkafka=[{"queue.buffering.max.kbytes": 1}]) as clients:
