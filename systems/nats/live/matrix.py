@@ -3,15 +3,26 @@
 import subprocess
 
 import servers
+from link import Link
 from model import NO_COMMIT, NO_SESSION, Backend
 from process import free_port, nats_server, until
 
 # Only the cells that change the leader use replicas, so that the others cannot meet an election.
 SINGLE, REPLICATED = "single", "replicated"
+SHORTEST_WINDOW_NS = 100_000_000
 
 
 def stream_of(cell):
-    return REPLICATED if cell.fault == "leader_change" else SINGLE
+    return {"leader_change": REPLICATED, "window_ends": cell.name}.get(cell.fault, SINGLE)
+
+
+def create(name, replicas):
+    # A bucket keeps a history, so that a second copy can be counted.
+    bucket = dict(max_msgs_per_subject=64, discard="new", allow_rollup_hdrs=True)
+    for stream, subject, more in (name, name, {}), (f"KV_{name}", f"$KV.{name}", bucket):
+        config = dict(name=stream, subjects=[f"{subject}.>"], num_replicas=replicas)
+        servers.ask(f"STREAM.CREATE.{stream}", config | more)
+        servers.leader(stream)
 
 
 class Servers(Backend):
@@ -30,15 +41,12 @@ class Servers(Backend):
         # With `relay`, the servers do not advertise addresses that would bypass a cell's relay.
         servers.start(directory, *(free_port() for _ in range(6)), relay=lambda _, port: port)
         self.ports = list(servers.PORTS)[:1]
-        # A bucket keeps a history, so that a second copy can be counted.
-        bucket = dict(max_msgs_per_subject=64, discard="new", allow_rollup_hdrs=True)
-        for name, replicas in (SINGLE, 1), (REPLICATED, 3):
-            for stream, subject, more in (name, name, {}), (f"KV_{name}", f"$KV.{name}", bucket):
-                config = dict(name=stream, subjects=[f"{subject}.>"], num_replicas=replicas)
-                servers.ask(f"STREAM.CREATE.{stream}", config | more)
-                servers.leader(stream)
+        create(SINGLE, replicas=1)
+        create(REPLICATED, replicas=3)
 
     def prepare(self, cell):
+        if stream_of(cell) == cell.name:
+            create(cell.name, replicas=1)
         return stream_of(cell)
 
     def subjects(self, cell, key):
@@ -62,6 +70,26 @@ class Servers(Backend):
             for stream, subject in self.subjects(cell, key).items()
         )
         return sum(sum(state.get("subjects", {}).values()) for state in states)
+
+    def end_window(self, cell):
+        """Shortens the window instead of waiting for it, until a later ID is forgotten."""
+        link = Link(self.ports[0], {})
+
+        def stores_probe():
+            ack = link.ask(f"{cell.name}.probe", headers={"Nats-Msg-Id": "probe"})
+            return ack.status == "not_an_error" and b"duplicate" not in ack.data
+
+        until("the probe is stored", stores_probe)
+        config = servers.ask(f"STREAM.INFO.{cell.name}")["config"]
+        servers.ask(f"STREAM.UPDATE.{cell.name}", config | {"duplicate_window": SHORTEST_WINDOW_NS})
+        until("the stream has forgotten its IDs", stores_probe)
+
+    def answer_as_stranger(self, request):
+        """Replies as a subscriber that is not a stream, and returns the reply."""
+        link, inbox, reply = Link(self.ports[0], {}), request.split()[2].decode(), b'{"ok":true}'
+        link.send(f"PUB {inbox} {len(reply)}", reply)
+        assert link.alive()
+        return reply
 
     def change_leader(self, cells):
         for stream in REPLICATED, f"KV_{REPLICATED}":

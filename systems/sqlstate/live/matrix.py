@@ -33,6 +33,7 @@ END $$;
 CREATE TRIGGER fault BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION fault();
 """
 CHECK_VIOLATION, SERIALIZATION_FAILURE, READ_ONLY = "23514", "40001", "25006"
+IDLE_SESSION_TIMEOUT = "57P05"
 
 
 def error_field(sqlstate):
@@ -86,6 +87,12 @@ class Servers(Backend):
     def close_idle(self, cell):
         backends = f"pg_stat_activity WHERE usename = '{cell.name}'"
         self.sql(f"SELECT pg_terminate_backend(pid) FROM {backends}")
+
+    def fatal_error(self):
+        """Returns an error that ends the session, but says nothing about the last statement."""
+        body = b"SFATAL\0VFATAL" + error_field(IDLE_SESSION_TIMEOUT)
+        body += b"Mterminating connection due to idle-session timeout\0\0"
+        return b"E" + (len(body) + 4).to_bytes(4, "big") + body
 
     def fail_commit(self, cell, once):
         code = SERIALIZATION_FAILURE if once else CHECK_VIOLATION

@@ -27,7 +27,7 @@ import process
 import table
 from cell import Cell, Missed, NoProgress, Program, Unsafe
 from faults import FAULTS, Election, applies
-from model import LOCKED
+from model import LOCKED, OPTIONAL
 
 CONCURRENT_SYSTEMS = 3
 SLOWEST = ("fluss", "zookeeper", "kafka")  # these start first
@@ -147,6 +147,9 @@ def run_system(name, commands, directory, options):
     sys.path.insert(1, str(process.ROOT / "systems" / name / "live"))
     directory.mkdir()
     backend = importlib.import_module("matrix").Servers(directory)
+    backend.absent = backend.absent | {
+        fault: reason for fault, (hook, reason) in OPTIONAL.items() if not hasattr(backend, hook)
+    }
     clients = [client for client in commands if client.system == name]
     system = System(backend, commands, options)
     try:

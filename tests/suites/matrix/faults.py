@@ -25,6 +25,8 @@ def fault(function):
 def applies(name, client, write):
     if name == "before_commit":
         return write in client.transactions
+    if name == "window_ends":  # the other recipes use keys that never expire
+        return write == RECIPE
     return name != "repeated" or client.writes[write] == RECIPE
 
 
@@ -100,6 +102,14 @@ class Trap:
         if not self.cell.client.has_timeout:
             self.victim.disconnect()
 
+    def close_with(self, response):
+        try:
+            self.victim.client.sendall(response)
+        except OSError:
+            self.cell.outcome()
+            raise Missed("the client had already left") from None
+        self.victim.disconnect()
+
     def discard(self):
         self.may_close.set()
 
@@ -135,7 +145,7 @@ def await_reconnect(cell, old):
     observe(cell, "the client has reconnected", lambda: set(cell.responses) - old)
 
 
-def await_error(cell, marker):
+def await_response(cell, marker):
     def is_sent():
         return any(marker in responses for responses in list(cell.responses.values()))
 
@@ -151,6 +161,14 @@ def none(cell):
             cell.begin(program=program)
         if {cell.outcome(key, program) for program, key in keys.items()} != {DONE}:
             raise NoProgress("a write is not done, although there was no fault")
+
+
+@fault
+def window_ends(cell):  # starts early, because it lasts until the recipe's deadline
+    Trap(cell, holds_request=False)
+    with cell.rejecting():
+        cell.outcome()
+        cell.backend.end_window(cell)
 
 
 @fault
@@ -233,13 +251,22 @@ def reply_reset(cell):
 @fault
 def reply_partial(cell):
     trap = Trap(cell, holds_request=False)
-    try:
-        trap.victim.client.sendall(trap.reply[: len(trap.reply) * 3 // 4])
-    except OSError:
-        cell.outcome()
-        raise Missed("the client had already left") from None
-    trap.victim.disconnect()
+    trap.close_with(trap.reply[: len(trap.reply) * 3 // 4])
     cell.finish()
+
+
+@fault
+def reply_fatal(cell):
+    Trap(cell, holds_request=False).close_with(cell.backend.fatal_error())
+    cell.finish()
+
+
+@fault
+def reply_foreign(cell):
+    trap = Trap(cell, holds_request=True)
+    trap.discard()
+    await_response(cell, cell.backend.answer_as_stranger(trap.request))
+    cell.outcome()
 
 
 @fault
@@ -257,7 +284,7 @@ def commit_fails(cell):
     cell.begin()
     if cell.outcome() != FAILED:
         raise NoProgress("the server rejected the commit, but the write has not failed")
-    await_error(cell, marker)
+    await_response(cell, marker)
 
 
 @fault
@@ -265,7 +292,7 @@ def commit_conflict(cell):
     marker = cell.backend.fail_commit(cell, once=True)
     cell.begin()
     cell.finish(plain_too=cell.write in cell.client.transactions)
-    await_error(cell, marker)
+    await_response(cell, marker)
 
 
 @fault
@@ -283,7 +310,7 @@ def leader_change(cell):
         marker = cell.backend.demote(cell)
         cell.begin()
         cell.finish(plain_too=True)
-        await_error(cell, marker)
+        await_response(cell, marker)
         return
     cell.election.wait()  # no deadline starts until every client is connected
     trap = Trap(cell, holds_request=True)

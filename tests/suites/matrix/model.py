@@ -12,6 +12,12 @@ NO_COMMIT = dict.fromkeys(
 NO_SESSION = dict.fromkeys(
     ("session_expires", "session_replaced", "reply_expires"), "no session outlives its connection"
 )
+# These faults exist only if the backend defines a method. Otherwise, the reason applies.
+OPTIONAL = {
+    "window_ends": ("end_window", "the recipe states no deduplication window"),
+    "reply_fatal": ("fatal_error", "specific to PostgreSQL"),
+    "reply_foreign": ("answer_as_stranger", "only the server can reply"),
+}
 
 
 @dataclasses.dataclass
