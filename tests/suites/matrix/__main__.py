@@ -29,8 +29,8 @@ from cell import Cell, Missed, NoProgress, Program, Unsafe
 from faults import FAULTS, Election, applies
 from model import LOCKED, OPTIONAL
 
-CONCURRENT_SYSTEMS = 3
-SLOWEST = ("fluss", "zookeeper", "kafka")  # these start first
+CONCURRENT_SYSTEMS = 4
+SLOWEST = ("fluss", "zookeeper", "kafka", "nats")  # these start first
 TRIES = 3  # for a cell whose fault did not happen; no other failure is retried
 SHOWN_DIALOG = 30  # lines
 

@@ -133,10 +133,10 @@ class Cell:
             return outcome
         raise NoProgress(f"the outcome is '{outcome}', but the write could have been done")
 
-    def writes_new_key(self):
+    def writes_new_key(self, program=None):
         self.new_key()
-        self.begin()
-        return self.outcome() == DONE
+        self.begin(program=program)
+        return self.outcome(program=program) == DONE
 
     def connections(self):
         return {connection for relay in self.relays for connection in list(relay.connections)}
@@ -166,11 +166,9 @@ class Cell:
         def is_ready(program):
             if not self.ask(command, program):
                 return False
-            if program is not self.program:
+            if (self.kind != LOCKED or self.ask("lock")) and self.writes_new_key(program):
                 return True
-            if (self.kind != LOCKED or self.ask("lock")) and self.writes_new_key():
-                return True
-            self.ask("close")
+            self.ask("close", program)
             return False
 
         for program in self.programs:
