@@ -366,6 +366,17 @@ mod tests {
         assert!(!is_match("table t has no row c."));
         assert_ne!(matches(b"\x02ab\x02bc", 2, b"abc"), Some(true)); // parts cannot overlap
         assert_ne!(matches(b"\x04busy", 1, b"busy!"), Some(true));
+        assert_ne!(matches(b"\x04busy", 1, b"bust"), Some(true));
+    }
+
+    #[test]
+    #[cfg(feature = "dqlite")]
+    fn only_a_number_with_rules_has_a_tree() {
+        let rules = crate::generated::dqlite::RULES;
+        for number in 0..20_000 {
+            let has_rules = rules.rules.iter().any(|rule| rule.native == number);
+            assert_eq!(rules.root(number).is_some(), has_rules, "{number}");
+        }
     }
 
     #[test]

@@ -6,6 +6,7 @@ mod engine;
 mod golden;
 mod input;
 mod model;
+mod rules;
 mod run;
 mod timing;
 
