@@ -13,6 +13,9 @@ const INVALID: i32 = -1;
 /// function raised an error with a success SQLSTATE such as `02000`, the result is
 /// [`RAISE_EXCEPTION`], the meaning of which is application-defined.
 ///
+/// A `FATAL` error says why the session ended, which can happen after a commit. If a request was
+/// pending, report [`no_response`](crate::no_response) instead.
+///
 /// ```
 /// use derrno::{Advice, codes::sqlstate};
 /// let conflict = sqlstate::from_error("40001", "ERROR", "");
