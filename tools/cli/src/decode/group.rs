@@ -123,8 +123,10 @@ impl<W> Sink for Groups<'_, W> {
         {
             (site.line, site.address) = (None, 0);
         }
+        let is_shared = |site: &Frame| site.is_library || site.is_panic_machinery();
         let lacks_callers = matches!(record.status.code(), boot::PANIC | boot::FAULT)
-            && record.backtrace.is_empty();
+            && record.backtrace.is_empty()
+            && site.as_ref().is_some_and(is_shared);
         let key = Key {
             severity: event.severity,
             code: entry.record.status.code(),
