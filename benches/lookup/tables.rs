@@ -63,7 +63,7 @@ pub(crate) fn run(bench: &mut Bench) {
     let compiled: [Implementation<'_, u64>; _] = {
         use generated::any_domain::{MISSING, PHF, by_match};
         [
-            ("match", lookup!(|key| by_match(key))),
+            ("match", lookup!(by_match)),
             (
                 "phf",
                 lookup!(|key| PHF.get(&key).copied().unwrap_or(MISSING)),
