@@ -33,8 +33,8 @@
 // vendor: if library
 // - Pass sizeof(*out) as `out_size`. Output structs may gain fields in later versions; an older
 //   library sets those fields to zero.
-// - The values of constants never change. A minor release may correct a verdict; CHANGELOG.md lists
-//   such changes.
+// - The numbers of domains and codes never change. A minor release may correct a verdict;
+//   CHANGELOG.md lists such changes.
 // vendor: end
 #ifndef DERRNO_H
 #define DERRNO_H

@@ -1317,8 +1317,9 @@ pub(crate) static DETAILS: &[&[(u16, D)]] = &[
     (259, D { mentions: Nothing, evidence: Inferred, prints: &[(C::new("strerror of BSD"), "RPC version wrong"),], ..D::NONE }),
     (262, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
     (263, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
-    (272, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
-    (279, D { mentions: Nothing, evidence: Reviewed, prints: &[], review: "lookup", ..D::NONE }),
+    (264, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
+    (273, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
+    (280, D { mentions: Nothing, evidence: Reviewed, prints: &[], review: "lookup", ..D::NONE }),
 ],
 &[ // gai
     (0, D { mentions: Nothing, evidence: Inferred, prints: &[(C::new("gai_strerror"), "Parameter string not correctly encoded"),], ..D::NONE }),

@@ -9,7 +9,7 @@ public enum Lost {
     STATEMENT(false),
     /** The open transaction was rolled back or has a stale snapshot. Run it again from {@code BEGIN}. */
     TRANSACTION(false),
-    /** The connection was lost, but the client's state on the server survives. Reconnect with the *same* handle. */
+    /** The connection was lost, but the client's state on the server survives. Reconnect with the same handle. */
     LINK(false),
     /** The session was lost, along with everything that it owned: ephemeral nodes, watches, locks, open transactions, prepared statements and writer IDs. Open a new session and recreate them. */
     SESSION(true),
