@@ -14,6 +14,7 @@ use derrno_tests::workspace::read;
 
 mod crashes;
 mod dates;
+mod slots;
 
 /// The number of words before the first slot, and in each slot.
 const HEADER: usize = 107;

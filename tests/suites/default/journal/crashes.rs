@@ -187,3 +187,60 @@ fn different_wall_clock_times_are_not_merged() {
         times.map(|time| (Status::from_code(boot::WALL_CLOCK), time))
     );
 }
+
+#[test]
+fn a_message_of_any_length_arrives_with_its_terminator_and_nothing_after_it() {
+    for len in 0..40 {
+        let memory = Memory::<8>::new();
+        let journal = started(&memory, 7);
+        let mut text = Vec::from_iter(1..=64);
+        text[len] = 0;
+        let crash = journal.log_crash(Status::from_code(boot::PANIC), 0, Args::new([]), &[]);
+        journal.log_message(crash, &text);
+        let records = drain(memory.raw());
+        assert!(records.iter().all(|record| record.firmware.version == 7));
+        let pieces = records.iter().rev().filter_map(Record::message_piece);
+        text.truncate(len);
+        text.resize((len + 1).next_multiple_of(16), 0);
+        assert_eq!(Vec::from_iter(pieces.flat_map(|(_, bytes)| bytes)), text);
+    }
+}
+
+#[test]
+fn crashes_that_differ_in_one_bit_of_their_identity_have_their_own_messages() {
+    for bit in 0..u64::BITS {
+        let memory = Memory::<8>::new();
+        let journal = started(&memory, 7);
+        for identity in [0, 1_u64 << bit] {
+            let args = Args::new([identity as u32, (identity >> u32::BITS) as u32]);
+            let crash = journal.log_crash(Status::from_code(boot::PANIC), 0, args, &[]);
+            journal.log_message(crash, b"same\0");
+        }
+        let records = drain(memory.raw());
+        assert_eq!(records.iter().filter_map(Record::message_piece).count(), 2);
+    }
+}
+
+#[test]
+fn the_loss_of_the_journal_in_a_crash_names_the_firmware() {
+    let memory = Memory::<4>::new();
+    let journal = started(&memory, 7);
+    words(&memory)
+        .iter()
+        .for_each(|word| word.store(0, Relaxed));
+    crash(&journal, 1);
+    let lost = journal.peek().unwrap();
+    assert_eq!(
+        (lost.status.code(), lost.firmware.version),
+        (boot::JOURNAL_LOST, 7)
+    );
+}
+
+#[test]
+fn a_date_outlasts_later_crashes() {
+    let memory = Memory::<3>::new();
+    let journal = started(&memory, 7);
+    journal.log_wall_clock(1);
+    (0..5).for_each(|site| crash(&journal, site));
+    assert!(journal.peek().unwrap().status.is(boot::WALL_CLOCK));
+}
