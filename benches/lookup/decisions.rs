@@ -85,6 +85,8 @@ pub(crate) fn run(bench: &mut Bench) {
 
 fn dqlite(bench: &mut Bench) {
     let own = failures(Domain::DQLITE).chain(failures(Domain::SQLITE));
+    // dqlite's C client cannot tell a failure with the number 0 from a broken connection.
+    let own = own.filter(|row| row.native() != 0);
     let raft = failures(Domain::RAFT).map(|row| error(sqlite::ERROR, 0, row.text()));
     compare(
         bench,
