@@ -18,14 +18,11 @@ LIVE = $(TEST) --test live -- --test-threads=$(LIVE_THREADS)
 C_AND_PYTHON = $(patsubst %,--include='*.%',c h cpp hpp java py pyi) --exclude-dir=target --exclude-dir=build \
 	benches bindings docs examples ffi include systems tests tools
 
-# The wheel and the build scripts that clippy runs need their own copies of the tables, which are slow to optimize.
-UNOPTIMIZED = --config profile.dev.opt-level=0 --config profile.dev.package.derrno.opt-level=0
-
 test: setup-test ## run `cargo test`, the lints, and the tests for C, C++, Python, one board, dqlite, NATS and ZooKeeper
 	$(CARGO) fmt --all --check
 	! grep -rL "do not edit" $(C_AND_PYTHON) | LC_ALL=C.UTF-8 xargs grep -nE '^.{101}'
-	$(CARGO) clippy $(UNOPTIMIZED) -q --workspace --all-targets --all-features -- -D warnings
-	RUSTDOCFLAGS="-D warnings" $(CARGO) doc $(UNOPTIMIZED) -q --workspace --no-deps --all-features
+	$(CARGO) clippy -q --workspace --all-targets --all-features -- -D warnings
+	RUSTDOCFLAGS="-D warnings" $(CARGO) doc -q --workspace --no-deps --all-features
 	$(TEST)
 	$(TEST) $(TEST_SUITES:%=--test=%)
 	$(LIVE) $(TEST_SYSTEMS:%=systems::%::)
@@ -78,7 +75,7 @@ setup-verify: setup-test setup-servers ## install the dependencies of `make veri
 # An unoptimized wheel for the tests. The release workflow builds the optimized ones.
 wheel: $(PYTHON)/done
 	rm -f $(WHEEL)
-	$(PYTHON)/bin/maturin build -q --profile dev $(UNOPTIMIZED) -m bindings/python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels
+	$(PYTHON)/bin/maturin build -q --profile dev -m bindings/python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels
 
 $(PYTHON)/done: tests/setup/requirements.txt
 	@$(SETUP) python
