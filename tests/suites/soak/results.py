@@ -27,6 +27,11 @@ VERDICT_COLUMNS = {
     "never applied": "of those, never applied",
     "violations": "violations",
 }
+RUN_COLUMNS = {
+    "rounds": "rounds",
+    "unrecovered": "did not recover by itself",
+    "unreadable": "could not be read back",
+}
 
 
 def add(result, more):
@@ -117,14 +122,28 @@ def details(result):
     )
 
 
+def run_row(system, server, result):
+    """Returns the row of one run, with a link to its recorded counts."""
+    link = f"[{server}](../../../systems/{system}/live/soak.json)"
+    return [link, *(result["total"].get(column, "not counted") for column in RUN_COLUMNS)]
+
+
 def table():
     """Returns the text of RESULTS.md."""
     results = {
         server: result for system in systems() for server, result in recorded(system).items()
     }
+    runs = [run_row(system, *run) for system in systems() for run in recorded(system).items()]
+    failures = "".join(
+        f"**The {server} run [failed its check of progress](README.md#limits).**\n\n"
+        for server, result in results.items()
+        if any(counts.get("unresolved") for counts in result.get("recipes", {}).values())
+    )
     return (
         "# Soak results\n\n`make soak` generates this file. "
         "[README.md](README.md) explains the method and the columns.\n\n"
+        + failures
         + summary(results)
-        + "".join(f"\n## {server}\n\n{details(result)}" for server, result in results.items())
+        + "\n## Runs\n\nEach link leads to the counts for every fault and error code.\n\n"
+        + markdown(["server", *RUN_COLUMNS.values()], runs)
     )
