@@ -134,96 +134,94 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 84] = [
-    Edge::new(108, 2, 13, 8, 255), Edge::new(98, 2, 3, 65535, 1), Edge::new(114, 27, 34, 22, 255),
-    Edge::new(108, 60, 61, 41, 255), Edge::new(115, 29, 33, 21, 255), Edge::new(25, 0, 68, 47, 255),
-    Edge::new(115, 76, 79, 55, 255), Edge::new(15, 0, 66, 45, 255), Edge::new(32, 16, 17, 65535, 3),
-    Edge::new(0, 0, 1, 0, 255), Edge::new(114, 2, 24, 65535, 1), Edge::new(99, 6, 7, 3, 255),
-    Edge::new(23, 0, 67, 46, 255), Edge::new(98, 74, 75, 52, 255), Edge::new(109, 46, 47, 31, 255),
-    Edge::new(117, 74, 76, 65535, 13), Edge::new(99, 52, 53, 35, 255), Edge::new(100, 0, 69, 65535, 0),
-    Edge::new(110, 60, 62, 42, 255), Edge::new(115, 41, 42, 28, 255), Edge::new(101, 45, 49, 33, 255),
-    Edge::new(115, 63, 65, 44, 255), Edge::new(101, 14, 15, 9, 255), Edge::new(99, 17, 18, 10, 255),
-    Edge::new(114, 76, 78, 54, 255), Edge::new(105, 27, 29, 65535, 8), Edge::new(97, 35, 36, 24, 255),
-    Edge::new(4, 0, 50, 34, 255), Edge::new(778, 0, 73, 51, 255), Edge::new(99, 51, 55, 37, 255),
-    Edge::new(110, 2, 14, 65535, 1), Edge::new(116, 41, 43, 29, 255), Edge::new(101, 24, 25, 16, 255),
-    Edge::new(100, 29, 30, 65535, 10), Edge::new(105, 30, 32, 20, 255), Edge::new(97, 30, 31, 19, 255),
-    Edge::new(97, 3, 4, 1, 255), Edge::new(119, 46, 48, 32, 255), Edge::new(517, 0, 72, 50, 255),
-    Edge::new(1, 0, 2, 65535, 0), Edge::new(114, 39, 41, 65535, 13), Edge::new(107, 39, 40, 27, 255),
-    Edge::new(110, 57, 58, 39, 255), Edge::new(5, 0, 51, 65535, 0), Edge::new(8202, 0, 80, 56, 255),
-    Edge::new(100, 63, 64, 43, 255), Edge::new(114, 69, 71, 49, 255), Edge::new(100, 52, 54, 36, 255),
-    Edge::new(115, 17, 20, 12, 8), Edge::new(111, 24, 26, 17, 255), Edge::new(111, 14, 16, 65535, 2),
-    Edge::new(1005, 0, 74, 65535, 0), Edge::new(7, 0, 57, 65535, 0), Edge::new(99, 76, 77, 53, 255),
-    Edge::new(105, 3, 5, 2, 255), Edge::new(115, 6, 9, 5, 255), Edge::new(105, 2, 10, 65535, 2),
-    Edge::new(97, 69, 70, 48, 255), Edge::new(115, 57, 59, 40, 255), Edge::new(116, 20, 21, 13, 15),
-    Edge::new(116, 2, 35, 65535, 1), Edge::new(114, 6, 8, 4, 255), Edge::new(100, 10, 12, 7, 255),
-    Edge::new(100, 51, 56, 38, 255), Edge::new(99, 10, 11, 6, 255), Edge::new(12, 0, 63, 65535, 3),
-    Edge::new(100, 45, 46, 65535, 15), Edge::new(3, 0, 45, 65535, 10), Edge::new(114, 35, 38, 26, 255),
-    Edge::new(117, 2, 39, 65535, 2), Edge::new(97, 51, 52, 65535, 2), Edge::new(97, 27, 28, 18, 255),
-    Edge::new(10, 0, 60, 65535, 0), Edge::new(109, 17, 19, 11, 255), Edge::new(104, 35, 37, 25, 255),
-    Edge::new(110, 16, 23, 15, 255), Edge::new(109, 21, 22, 14, 255), Edge::new(115, 2, 27, 65535, 7),
-    Edge::new(99, 2, 6, 65535, 7), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::new(118, 2, 44, 30, 255),
+static EDGES: [Edge; 76] = [
+    Edge::new(117, 7, 10, 65535, 13), Edge::new(111, 2, 21, 65535, 0), Edge::new(110, 7, 9, 5, 255),
+    Edge::new(101, 40, 41, 31, 255), Edge::new(110, 28, 29, 21, 8), Edge::new(115, 67, 71, 55, 255),
+    Edge::new(108, 53, 54, 41, 255), Edge::new(108, 67, 70, 54, 255), Edge::new(98, 24, 25, 18, 255),
+    Edge::new(115, 2, 28, 65535, 0), Edge::new(105, 21, 22, 16, 255), Edge::new(99, 16, 18, 13, 255),
+    Edge::new(100, 56, 57, 43, 255), Edge::new(118, 2, 33, 65535, 10), Edge::new(32, 16, 17, 12, 255),
+    Edge::new(0, 0, 1, 0, 255), Edge::new(115, 10, 11, 6, 255), Edge::new(115, 16, 20, 15, 255),
+    Edge::new(105, 7, 8, 4, 255), Edge::new(108, 4, 6, 3, 255), Edge::new(99, 67, 68, 52, 255),
+    Edge::new(115, 56, 58, 44, 255), Edge::new(109, 2, 15, 11, 255), Edge::new(100, 0, 62, 65535, 0),
+    Edge::new(114, 28, 32, 24, 255), Edge::new(110, 53, 55, 42, 255), Edge::new(97, 33, 34, 25, 255),
+    Edge::new(10, 0, 53, 65535, 0), Edge::new(15, 0, 59, 45, 255), Edge::new(4, 0, 44, 34, 255),
+    Edge::new(3, 0, 40, 65535, 15), Edge::new(778, 0, 66, 51, 255), Edge::new(1005, 0, 67, 65535, 14),
+    Edge::new(109, 40, 42, 32, 255), Edge::new(100, 2, 4, 65535, 0), Edge::new(103, 2, 13, 8, 255),
+    Edge::new(101, 33, 35, 26, 255), Edge::new(114, 21, 23, 17, 255), Edge::new(114, 33, 37, 28, 255),
+    Edge::new(8202, 0, 72, 56, 255), Edge::new(99, 2, 3, 1, 255), Edge::new(119, 2, 39, 30, 255),
+    Edge::new(7, 0, 50, 65535, 0), Edge::new(109, 30, 31, 23, 255), Edge::new(97, 62, 63, 48, 255),
+    Edge::new(100, 45, 47, 36, 255), Edge::new(119, 40, 43, 33, 255), Edge::new(116, 45, 49, 38, 255),
+    Edge::new(110, 50, 51, 39, 255), Edge::new(115, 50, 52, 40, 255), Edge::new(114, 2, 24, 65535, 0),
+    Edge::new(116, 24, 27, 20, 255), Edge::new(114, 16, 19, 14, 255), Edge::new(116, 29, 30, 22, 15),
+    Edge::new(1, 0, 2, 65535, 3), Edge::new(116, 10, 12, 7, 255), Edge::new(101, 2, 7, 65535, 0),
+    Edge::new(23, 0, 60, 46, 255), Edge::new(517, 0, 65, 50, 255), Edge::new(12, 0, 56, 65535, 3),
+    Edge::new(101, 67, 69, 53, 255), Edge::new(101, 45, 48, 37, 255), Edge::new(98, 4, 5, 2, 255),
+    Edge::new(25, 0, 61, 47, 255), Edge::new(108, 2, 14, 10, 255), Edge::new(115, 33, 38, 29, 255),
+    Edge::new(110, 24, 26, 19, 255), Edge::new(110, 2, 16, 65535, 7), Edge::new(99, 45, 46, 35, 255),
+    Edge::new(5, 0, 45, 65535, 2), Edge::new(105, 33, 36, 27, 255), Edge::new(114, 62, 64, 49, 255), Edge::EMPTY,
+    Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    9, 18, 65497, 65516, 0, 65533, 1, 3, 65535, 2, 0, 0, 44, 65529, 39, 7, 40, 44, 2, 12, 0, 16, 20, 65533, 0, 17, 0,
-    13, 0, 32, 37, 16, 0, 22, 65528, 0, 0, 20, 0, 27, 58, 43, 65517, 0, 59, 0, 44, 65518, 47, 5, 0, 65503, 71, 0,
-    65530, 5, 0, 28, 57, 0, 39, 0, 14, 5,
+    15, 0, 0, 7, 0, 0, 65519, 65530, 65523, 17, 65512, 21, 28, 32, 0, 65525, 0, 0, 65526, 0, 50, 18, 11, 65524, 19, 4,
+    0, 11, 0, 44, 0, 34, 15, 0, 0, 1, 34, 0, 2, 65512, 65521, 5, 45, 54, 0, 0, 21, 1, 65527, 0, 0, 15, 0, 0, 0, 0, 19,
+    9, 23, 17, 0, 0, 25, 62,
 ];
 static WORDED_ROWS: [Rule; 57] = [
-    Rule::new(0, 16, 0, 1, 65535), Rule::new(1, 33, 16, 1, 65535), Rule::new(1, 18, 30, 1, 65535),
-    Rule::new(1, 30, 46, 1, 65535), Rule::new(1, 30, 87, 1, 65535), Rule::new(1, 29, 130, 1, 65535),
-    Rule::new(1, 32, 178, 1, 65535), Rule::new(1, 36, 195, 2, 65535), Rule::new(1, 20, 218, 1, 65535),
-    Rule::new(1, 32, 245, 2, 65535), Rule::new(1, 25, 268, 1, 65535), Rule::new(1, 38, 309, 1, 65535),
-    Rule::new(1, 34, 332, 3, 65535), Rule::new(1, 31, 345, 2, 12), Rule::new(1, 34, 362, 2, 13),
-    Rule::new(1, 16, 384, 1, 65535), Rule::new(1, 26, 408, 1, 65535), Rule::new(1, 19, 427, 1, 65535),
-    Rule::new(1, 23, 476, 1, 65535), Rule::new(1, 22, 506, 1, 65535), Rule::new(1, 21, 531, 1, 65535),
-    Rule::new(1, 27, 554, 1, 65535), Rule::new(1, 24, 578, 1, 65535), Rule::new(1, 32, 603, 3, 65535),
-    Rule::new(1, 36, 617, 2, 23), Rule::new(1, 37, 640, 3, 65535), Rule::new(1, 36, 668, 2, 65535),
-    Rule::new(1, 28, 693, 1, 65535), Rule::new(1, 17, 707, 1, 65535), Rule::new(1, 32, 735, 2, 65535),
-    Rule::new(1, 36, 757, 2, 65535), Rule::new(3, 17, 779, 1, 65535), Rule::new(3, 18, 813, 1, 65535),
-    Rule::new(3, 16, 837, 1, 65535), Rule::new(4, 1, 861, 1, 65535), Rule::new(5, 19, 867, 1, 65535),
+    Rule::new(0, 16, 0, 1, 65535), Rule::new(1, 25, 16, 1, 65535), Rule::new(1, 18, 57, 1, 65535),
+    Rule::new(1, 20, 73, 1, 65535), Rule::new(1, 36, 100, 2, 65535), Rule::new(1, 16, 123, 1, 65535),
+    Rule::new(1, 17, 147, 1, 65535), Rule::new(1, 32, 175, 2, 65535), Rule::new(1, 36, 197, 2, 65535),
+    Rule::new(1, 32, 222, 3, 65535), Rule::new(1, 36, 236, 2, 9), Rule::new(1, 38, 259, 1, 65535),
+    Rule::new(1, 28, 282, 1, 65535), Rule::new(1, 30, 296, 1, 65535), Rule::new(1, 30, 337, 1, 65535),
+    Rule::new(1, 29, 380, 1, 65535), Rule::new(1, 32, 428, 1, 65535), Rule::new(1, 26, 445, 1, 65535),
+    Rule::new(1, 33, 464, 1, 65535), Rule::new(1, 32, 478, 2, 65535), Rule::new(1, 37, 501, 3, 65535),
+    Rule::new(1, 34, 529, 3, 65535), Rule::new(1, 31, 542, 2, 21), Rule::new(1, 34, 559, 2, 22),
+    Rule::new(1, 19, 581, 1, 65535), Rule::new(1, 22, 630, 1, 65535), Rule::new(1, 24, 655, 1, 65535),
+    Rule::new(1, 21, 680, 1, 65535), Rule::new(1, 23, 703, 1, 65535), Rule::new(1, 27, 733, 1, 65535),
+    Rule::new(1, 36, 757, 2, 65535), Rule::new(3, 16, 779, 1, 65535), Rule::new(3, 17, 803, 1, 65535),
+    Rule::new(3, 18, 837, 1, 65535), Rule::new(4, 1, 861, 1, 65535), Rule::new(5, 19, 867, 1, 65535),
     Rule::new(5, 18, 913, 1, 65535), Rule::new(5, 17, 960, 1, 65535), Rule::new(5, 16, 983, 1, 65535),
     Rule::new(7, 17, 1002, 1, 65535), Rule::new(7, 16, 1025, 1, 65535), Rule::new(10, 16, 1050, 1, 65535),
     Rule::new(10, 17, 1069, 1, 65535), Rule::new(12, 1, 1092, 1, 65535), Rule::new(12, 16, 1111, 1, 65535),
     Rule::new(15, 1, 1142, 1, 65535), Rule::new(23, 1, 1161, 1, 65535), Rule::new(25, 1, 1176, 1, 65535),
     Rule::new(100, 1, 1192, 1, 65535), Rule::new(100, 16, 1214, 1, 65535), Rule::new(517, 1, 1263, 1, 65535),
-    Rule::new(778, 1, 1282, 1, 65535), Rule::new(1005, 16, 1297, 1, 65535), Rule::new(1005, 19, 1313, 1, 65535),
-    Rule::new(1005, 17, 1341, 1, 65535), Rule::new(1005, 18, 1367, 1, 65535), Rule::new(8202, 2, 1395, 1, 65535),
+    Rule::new(778, 1, 1282, 1, 65535), Rule::new(1005, 18, 1297, 1, 65535), Rule::new(1005, 17, 1325, 1, 65535),
+    Rule::new(1005, 19, 1351, 1, 65535), Rule::new(1005, 16, 1379, 1, 65535), Rule::new(8202, 2, 1395, 1, 65535),
 ];
 static WORDINGS: [u8; 1406] = *b"\
 \x0fempty statement\
-\x0dbarrier error\
+\x28no connection to remote server available\
 \x0fbind parameters\
+\x1aleadership transfer failed\
+\x06index \x0f already exists\
+\x17nonempty statement tail\
+\x1bunrecognized schema version\
+\x14unrecognized token: \x00\
+\x08trigger \x0f already exists\
+\x06table \x05 has \x00\
+\x06table \x0f already exists\
+\x16no more rows available\
+\x0dunknown error\
 \x28cannot commit - no transaction is active\
 \x2acannot rollback - no transaction is active\
 \x2fcannot start a transaction within a transaction\
 \x10incomplete input\
-\x06index \x0f already exists\
-\x1aleadership transfer failed\
+\x12Resource not found\
+\x0dbarrier error\
 \x06near \"\x0f\": syntax error\
-\x28no connection to remote server available\
-\x16no more rows available\
+\x12there is already a\x07 named \x00\
 \x08no such \x02: \x00\
 \x0fno such table: \x00\
 \x14no such table: main.\x00\
-\x17nonempty statement tail\
-\x12Resource not found\
 \x30rows yielded when none expected for EXEC request\
-\x1dserver address already in use\
 \x18server ID already in use\
-\x16server ID is not valid\
-\x17server is shutting down\
 \x18server role is not valid\
-\x06table \x05 has \x00\
-\x06table \x0f already exists\
-\x12there is already a\x07 named \x00\
-\x08trigger \x0f already exists\
-\x0dunknown error\
-\x1bunrecognized schema version\
-\x14unrecognized token: \x00\
+\x16server ID is not valid\
+\x1dserver address already in use\
+\x17server is shutting down\
 \x05view \x0f already exists\
+\x17failed to encode server\
 \x21failed to dump main database file\
 \x17failed to dump WAL file\
-\x17failed to encode server\
 \x05abort\
 \x2da configuration change is already in progress\
 \x2ea database for this connection is already open\
@@ -242,15 +240,15 @@ static WORDINGS: [u8; 1406] = *b"\
 \x30rows yielded when none expected for EXEC request\
 \x12database is locked\
 \x0edisk I/O error\
-\x0fbind parameters\
-\x1bunrecognized cluster format\
-\x19unrecognized request type\
 \x1bunrecognized schema version\
+\x19unrecognized request type\
+\x1bunrecognized cluster format\
+\x0fbind parameters\
 \x0anot leader\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 70] = [

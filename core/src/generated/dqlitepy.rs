@@ -80,59 +80,57 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 36] = [
-    Edge::new(0, 0, 1, 65535, 0), Edge::new(101, 3, 7, 2, 255), Edge::new(97, 18, 19, 65535, 5),
-    Edge::new(101, 13, 14, 7, 255), Edge::new(104, 24, 25, 14, 255), Edge::new(108, 19, 20, 10, 255),
-    Edge::new(101, 8, 10, 4, 255), Edge::new(99, 3, 4, 65535, 7), Edge::new(111, 26, 28, 16, 255),
-    Edge::new(115, 18, 24, 65535, 5), Edge::new(99, 1, 2, 65535, 2), Edge::new(115, 1, 33, 20, 255),
-    Edge::new(106, 8, 11, 5, 255), Edge::new(105, 2, 3, 65535, 6), Edge::new(114, 1, 30, 65535, 8),
-    Edge::new(101, 30, 31, 18, 255), Edge::new(108, 30, 32, 19, 255), Edge::new(100, 1, 13, 65535, 6),
-    Edge::new(108, 4, 5, 0, 255), Edge::new(108, 17, 29, 17, 255), Edge::new(110, 18, 23, 13, 255),
-    Edge::new(101, 18, 22, 12, 255), Edge::new(115, 19, 21, 11, 255), Edge::new(117, 2, 8, 65535, 7),
-    Edge::new(116, 24, 26, 65535, 6), Edge::new(108, 13, 15, 8, 255), Edge::new(110, 1, 17, 65535, 2),
-    Edge::new(111, 4, 6, 1, 255), Edge::new(109, 1, 16, 9, 255), Edge::new(97, 26, 27, 15, 255),
-    Edge::new(100, 17, 18, 65535, 4), Edge::new(113, 8, 12, 6, 255), Edge::EMPTY, Edge::EMPTY,
-    Edge::new(99, 8, 9, 3, 255), Edge::EMPTY,
+static EDGES: [Edge; 30] = [
+    Edge::new(116, 1, 23, 65535, 0), Edge::new(111, 1, 11, 65535, 7), Edge::new(0, 0, 1, 65535, 8),
+    Edge::new(108, 1, 9, 6, 255), Edge::new(100, 1, 4, 2, 255), Edge::new(98, 1, 3, 1, 255),
+    Edge::new(108, 11, 14, 10, 255), Edge::new(108, 5, 7, 4, 255), Edge::new(100, 5, 6, 3, 255),
+    Edge::new(101, 1, 5, 65535, 2), Edge::new(108, 15, 20, 14, 255), Edge::new(110, 26, 28, 20, 255),
+    Edge::new(99, 26, 27, 19, 255), Edge::new(100, 15, 16, 65535, 4), Edge::new(105, 15, 19, 13, 255),
+    Edge::new(101, 16, 18, 12, 255), Edge::new(110, 23, 24, 17, 255), Edge::new(97, 1, 2, 0, 255),
+    Edge::new(110, 1, 10, 7, 255), Edge::new(115, 23, 25, 18, 255), Edge::new(115, 5, 8, 5, 255),
+    Edge::new(99, 11, 12, 8, 255), Edge::new(117, 15, 22, 16, 255), Edge::new(117, 1, 26, 65535, 0),
+    Edge::new(109, 15, 21, 15, 255), Edge::new(97, 16, 17, 11, 255), Edge::new(114, 1, 15, 65535, 2),
+    Edge::new(106, 11, 13, 9, 255), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 32] = [
-    0, 65513, 0, 65520, 65532, 65525, 0, 65526, 6, 0, 0, 65523, 0, 65535, 65534, 0, 65531, 3, 65528, 65529, 65533, 5,
-    0, 13, 7, 5, 0, 18, 65531, 29, 0, 26,
+    2, 0, 65534, 65534, 0, 0, 65534, 65533, 13, 65530, 0, 14, 0, 9, 3, 9, 12, 7, 0, 0, 18, 0, 0, 0, 20, 11, 18, 0, 16,
+    5, 11, 22,
 ];
 static WORDED_ROWS: [Rule; 21] = [
-    Rule::new(12, 0, 0, 1, 65535), Rule::new(11, 0, 18, 1, 65535), Rule::new(10, 0, 40, 1, 65535),
-    Rule::new(16, 0, 52, 1, 65535), Rule::new(14, 0, 78, 1, 65535), Rule::new(15, 0, 91, 1, 65535),
-    Rule::new(17, 0, 108, 1, 65535), Rule::new(1, 0, 131, 1, 65535), Rule::new(2, 0, 143, 1, 65535),
-    Rule::new(20, 0, 165, 1, 65535), Rule::new(6, 0, 177, 1, 65535), Rule::new(9, 0, 201, 1, 65535),
-    Rule::new(3, 0, 220, 1, 65535), Rule::new(7, 0, 230, 1, 65535), Rule::new(8, 0, 250, 1, 65535),
-    Rule::new(4, 0, 268, 1, 65535), Rule::new(5, 0, 283, 1, 65535), Rule::new(13, 0, 297, 1, 65535),
-    Rule::new(18, 0, 311, 1, 65535), Rule::new(19, 0, 325, 1, 65535), Rule::new(21, 0, 345, 1, 65535),
+    Rule::new(6, 0, 0, 1, 65535), Rule::new(2, 0, 24, 1, 65535), Rule::new(8, 0, 46, 1, 65535),
+    Rule::new(5, 0, 64, 1, 65535), Rule::new(13, 0, 78, 1, 65535), Rule::new(18, 0, 92, 1, 65535),
+    Rule::new(19, 0, 106, 1, 65535), Rule::new(11, 0, 126, 1, 65535), Rule::new(16, 0, 148, 1, 65535),
+    Rule::new(15, 0, 174, 1, 65535), Rule::new(12, 0, 191, 1, 65535), Rule::new(9, 0, 209, 1, 65535),
+    Rule::new(3, 0, 228, 1, 65535), Rule::new(10, 0, 238, 1, 65535), Rule::new(1, 0, 250, 1, 65535),
+    Rule::new(20, 0, 262, 1, 65535), Rule::new(14, 0, 274, 1, 65535), Rule::new(4, 0, 287, 1, 65535),
+    Rule::new(21, 0, 302, 1, 65535), Rule::new(17, 0, 320, 1, 65535), Rule::new(7, 0, 343, 1, 65535),
 ];
 static WORDINGS: [u8; 363] = *b"\
-\x11ClientClosedError\
-\x15ClientConnectionError\
-\x0bClientError\
-\x19ClusterConfigurationError\
-\x0cClusterError\
-\x10ClusterJoinError\
-\x16ClusterQuorumLostError\
-\x0bDqliteError\
-\x15DqliteLibraryNotFound\
-\x0bMemoryError\
 \x17NodeAlreadyRunningError\
-\x12NodeAssertionError\
-\x09NodeError\
-\x13NodeNotRunningError\
+\x15DqliteLibraryNotFound\
 \x11NodeShutdownError\
-\x0eNodeStartError\
 \x0dNodeStopError\
 \x0dNoLeaderError\
 \x0dResourceError\
 \x13ResourceLeakWarning\
+\x15ClientConnectionError\
+\x19ClusterConfigurationError\
+\x10ClusterJoinError\
+\x11ClientClosedError\
+\x12NodeAssertionError\
+\x09NodeError\
+\x0bClientError\
+\x0bDqliteError\
+\x0bMemoryError\
+\x0cClusterError\
+\x0eNodeStartError\
 \x11SegmentationFault\
+\x16ClusterQuorumLostError\
+\x13NodeNotRunningError\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 21] = [

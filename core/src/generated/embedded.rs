@@ -174,126 +174,122 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 92] = [
-    Edge::new(118, 16, 18, 10, 255), Edge::new(98, 9, 11, 5, 255), Edge::new(115, 70, 72, 45, 255),
-    Edge::new(110, 19, 37, 65535, 5), Edge::new(117, 40, 42, 25, 255), Edge::new(99, 37, 38, 22, 255),
-    Edge::new(97, 9, 10, 4, 255), Edge::new(105, 73, 75, 65535, 11), Edge::new(119, 19, 48, 30, 255),
-    Edge::new(116, 73, 79, 50, 255), Edge::new(112, 70, 71, 44, 255), Edge::new(115, 85, 88, 56, 255),
-    Edge::new(105, 21, 22, 11, 255), Edge::new(99, 60, 61, 38, 255), Edge::new(112, 85, 87, 55, 255),
-    Edge::new(99, 68, 69, 43, 255), Edge::new(105, 68, 70, 65535, 16), Edge::new(115, 45, 47, 29, 255),
-    Edge::new(50, 8, 9, 65535, 3), Edge::new(0, 0, 1, 65535, 0), Edge::new(117, 12, 15, 8, 255),
-    Edge::new(116, 40, 41, 24, 255), Edge::new(111, 8, 19, 65535, 2), Edge::new(116, 1, 67, 65535, 3),
-    Edge::new(97, 19, 20, 65535, 3), Edge::new(105, 4, 6, 2, 255), Edge::new(111, 60, 64, 65535, 4),
-    Edge::new(97, 26, 27, 15, 255), Edge::new(109, 60, 63, 40, 255), Edge::new(97, 67, 68, 65535, 9),
-    Edge::new(111, 50, 51, 31, 255), Edge::new(115, 28, 30, 17, 255), Edge::new(110, 1, 49, 65535, 1),
-    Edge::new(102, 4, 5, 1, 255), Edge::new(105, 19, 32, 65535, 4), Edge::new(112, 1, 59, 37, 255),
-    Edge::new(98, 19, 25, 14, 255), Edge::new(102, 19, 31, 18, 255), Edge::new(100, 34, 35, 20, 255),
-    Edge::new(118, 64, 66, 42, 255), Edge::new(111, 54, 56, 65535, 9), Edge::new(99, 67, 73, 65535, 10),
-    Edge::new(105, 1, 8, 65535, 1), Edge::new(110, 4, 7, 3, 255), Edge::new(110, 75, 76, 47, 255),
-    Edge::new(110, 21, 23, 12, 255), Edge::new(110, 81, 83, 52, 255), Edge::new(105, 2, 3, 0, 255),
-    Edge::new(117, 1, 80, 65535, 3), Edge::new(102, 37, 39, 23, 255), Edge::new(118, 32, 34, 65535, 9),
-    Edge::new(105, 34, 36, 21, 255), Edge::new(110, 54, 55, 34, 255), Edge::new(111, 49, 54, 65535, 8),
-    Edge::new(102, 28, 29, 16, 255), Edge::new(111, 19, 40, 65535, 3), Edge::new(111, 9, 16, 65535, 4),
-    Edge::new(112, 50, 52, 32, 255), Edge::new(116, 19, 44, 27, 255), Edge::new(117, 56, 58, 36, 255),
-    Edge::new(105, 81, 82, 51, 255), Edge::new(117, 19, 45, 65535, 4), Edge::new(114, 80, 84, 53, 255),
-    Edge::new(110, 85, 86, 54, 255), Edge::new(110, 73, 78, 49, 255), Edge::new(110, 2, 4, 65535, 3),
-    Edge::new(100, 1, 2, 65535, 1), Edge::new(97, 49, 50, 65535, 3), Edge::new(98, 80, 81, 65535, 7),
-    Edge::new(114, 26, 28, 65535, 14), Edge::new(119, 50, 53, 33, 255), Edge::new(110, 9, 12, 65535, 16),
-    Edge::new(116, 64, 65, 41, 255), Edge::new(116, 56, 57, 35, 255), Edge::new(115, 1, 60, 65535, 3),
-    Edge::new(116, 32, 33, 19, 255), Edge::new(99, 19, 26, 65535, 12), Edge::new(116, 16, 17, 9, 255),
-    Edge::new(112, 19, 43, 26, 255), Edge::new(108, 20, 24, 13, 255), Edge::new(99, 73, 74, 46, 255),
-    Edge::new(100, 20, 21, 65535, 6), Edge::new(100, 12, 14, 7, 255), Edge::new(101, 45, 46, 28, 255),
-    Edge::new(115, 80, 85, 65535, 7), Edge::new(102, 60, 62, 39, 255), Edge::new(111, 75, 77, 48, 255),
-    Edge::new(97, 12, 13, 6, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 81] = [
+    Edge::new(105, 8, 9, 4, 255), Edge::new(110, 51, 62, 65535, 14), Edge::new(110, 20, 22, 14, 255),
+    Edge::new(100, 1, 20, 65535, 6), Edge::new(110, 71, 72, 51, 255), Edge::new(111, 39, 42, 65535, 16),
+    Edge::new(98, 1, 8, 65535, 0), Edge::new(110, 24, 27, 18, 255), Edge::new(101, 39, 41, 28, 255),
+    Edge::new(101, 13, 15, 8, 255), Edge::new(105, 36, 37, 25, 255), Edge::new(0, 0, 1, 65535, 3),
+    Edge::new(100, 42, 44, 30, 255), Edge::new(100, 48, 49, 34, 255), Edge::new(105, 53, 54, 37, 255),
+    Edge::new(115, 71, 74, 53, 255), Edge::new(101, 51, 53, 65535, 0), Edge::new(97, 39, 40, 27, 255),
+    Edge::new(115, 57, 61, 43, 255), Edge::new(102, 51, 56, 39, 255), Edge::new(115, 62, 65, 46, 255),
+    Edge::new(105, 57, 58, 40, 255), Edge::new(105, 31, 32, 21, 255), Edge::new(102, 24, 26, 17, 255),
+    Edge::new(102, 13, 16, 9, 255), Edge::new(100, 24, 25, 16, 255), Edge::new(105, 48, 50, 35, 255),
+    Edge::new(117, 8, 10, 65535, 7), Edge::new(117, 28, 30, 20, 255), Edge::new(111, 13, 18, 11, 255),
+    Edge::new(112, 1, 66, 47, 255), Edge::new(119, 67, 70, 50, 255), Edge::new(109, 1, 36, 65535, 0),
+    Edge::new(116, 28, 29, 19, 255), Edge::new(110, 31, 33, 22, 255), Edge::new(112, 57, 60, 42, 255),
+    Edge::new(117, 42, 45, 31, 255), Edge::new(99, 51, 52, 36, 255), Edge::new(119, 1, 77, 56, 255),
+    Edge::new(108, 1, 35, 24, 255), Edge::new(97, 13, 14, 7, 255), Edge::new(114, 13, 19, 12, 255),
+    Edge::new(115, 1, 71, 65535, 7), Edge::new(112, 71, 73, 52, 255), Edge::new(111, 62, 64, 45, 255),
+    Edge::new(110, 10, 12, 6, 255), Edge::new(97, 2, 3, 0, 255), Edge::new(99, 1, 13, 65535, 13),
+    Edge::new(111, 24, 28, 65535, 9), Edge::new(115, 39, 46, 32, 255), Edge::new(105, 2, 5, 65535, 16),
+    Edge::new(102, 62, 63, 44, 255), Edge::new(116, 39, 47, 33, 255), Edge::new(115, 36, 38, 26, 255),
+    Edge::new(115, 5, 7, 3, 255), Edge::new(114, 1, 67, 65535, 2), Edge::new(118, 39, 48, 65535, 9),
+    Edge::new(101, 1, 23, 15, 255), Edge::new(115, 53, 55, 38, 255), Edge::new(110, 57, 59, 41, 255),
+    Edge::new(105, 1, 31, 65535, 1), Edge::new(97, 1, 2, 65535, 9), Edge::new(110, 13, 17, 10, 255),
+    Edge::new(97, 42, 43, 29, 255), Edge::new(98, 67, 68, 48, 255), Edge::new(111, 1, 51, 65535, 5),
+    Edge::new(105, 10, 11, 5, 255), Edge::new(112, 67, 69, 49, 255), Edge::new(105, 20, 21, 13, 255),
+    Edge::new(112, 5, 6, 2, 255), Edge::new(110, 1, 39, 65535, 4), Edge::new(102, 1, 24, 65535, 8),
+    Edge::new(111, 31, 34, 23, 255), Edge::new(104, 51, 57, 65535, 0), Edge::new(117, 1, 76, 55, 255),
+    Edge::new(99, 2, 4, 1, 255), Edge::new(116, 1, 75, 54, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    19, 65509, 65474, 65530, 13, 56, 0, 0, 30, 28, 2, 0, 65525, 0, 20, 18, 21, 17, 15, 56, 53, 65534, 50, 0, 9, 0, 50,
-    0, 12, 22, 23, 65518, 59, 0, 36, 0, 33, 0, 30, 0, 65, 48, 24, 0, 42, 65511, 0, 56, 39, 33, 51, 20, 0, 18, 48, 65,
-    65520, 65, 82, 0, 0, 2, 35, 65535,
+    11, 65522, 0, 65498, 19, 0, 15, 0, 0, 1, 0, 65530, 0, 12, 65535, 0, 65508, 65531, 65505, 15, 65527, 65534, 0, 0,
+    65533, 20, 37, 21, 53, 3, 0, 65515, 65502, 0, 0, 65513, 0, 0, 65528, 49, 66, 0, 30, 0, 10, 46, 32, 25, 48, 7, 10,
+    11, 0, 0, 41, 22, 34, 5, 7, 0, 36, 0, 14, 65535,
 ];
 static WORDED_ROWS: [Rule; 57] = [
-    Rule::new(13, 0, 0, 1, 65535), Rule::new(57, 0, 13, 1, 65535), Rule::new(55, 0, 23, 1, 65535),
-    Rule::new(56, 0, 38, 1, 65535), Rule::new(2, 0, 53, 1, 65535), Rule::new(1, 0, 72, 1, 65535),
-    Rule::new(3, 0, 79, 1, 65535), Rule::new(4, 0, 103, 1, 65535), Rule::new(5, 0, 124, 1, 65535),
-    Rule::new(7, 0, 148, 1, 65535), Rule::new(6, 0, 157, 1, 65535), Rule::new(22, 0, 168, 1, 65535),
-    Rule::new(23, 0, 180, 1, 65535), Rule::new(25, 0, 199, 1, 65535), Rule::new(24, 0, 215, 1, 65535),
-    Rule::new(20, 0, 228, 1, 65535), Rule::new(18, 0, 248, 1, 65535), Rule::new(19, 0, 268, 1, 65535),
-    Rule::new(34, 0, 286, 1, 65535), Rule::new(29, 0, 297, 1, 65535), Rule::new(27, 0, 311, 1, 65535),
-    Rule::new(26, 0, 325, 1, 65535), Rule::new(21, 0, 340, 1, 65535), Rule::new(16, 0, 355, 1, 65535),
-    Rule::new(15, 0, 366, 1, 65535), Rule::new(31, 0, 374, 1, 65535), Rule::new(17, 0, 388, 1, 65535),
-    Rule::new(28, 0, 407, 1, 65535), Rule::new(33, 0, 418, 1, 65535), Rule::new(30, 0, 434, 1, 65535),
-    Rule::new(32, 0, 448, 1, 65535), Rule::new(39, 0, 460, 1, 65535), Rule::new(38, 0, 469, 1, 65535),
-    Rule::new(40, 0, 483, 1, 65535), Rule::new(35, 0, 497, 1, 65535), Rule::new(37, 0, 516, 1, 65535),
-    Rule::new(36, 0, 530, 1, 65535), Rule::new(14, 0, 550, 1, 65535), Rule::new(11, 0, 559, 1, 65535),
-    Rule::new(10, 0, 578, 1, 65535), Rule::new(9, 0, 593, 1, 65535), Rule::new(12, 0, 606, 1, 65535),
-    Rule::new(8, 0, 615, 1, 65535), Rule::new(48, 0, 626, 1, 65535), Rule::new(47, 0, 651, 1, 65535),
-    Rule::new(46, 0, 672, 1, 65535), Rule::new(43, 0, 694, 1, 65535), Rule::new(42, 0, 720, 1, 65535),
-    Rule::new(41, 0, 743, 1, 65535), Rule::new(45, 0, 762, 1, 65535), Rule::new(44, 0, 780, 1, 65535),
-    Rule::new(49, 0, 799, 1, 65535), Rule::new(50, 0, 819, 1, 65535), Rule::new(54, 0, 834, 1, 65535),
-    Rule::new(51, 0, 851, 1, 65535), Rule::new(53, 0, 866, 1, 65535), Rule::new(52, 0, 888, 1, 65535),
+    Rule::new(2, 0, 0, 1, 65535), Rule::new(48, 0, 19, 1, 65535), Rule::new(47, 0, 44, 1, 65535),
+    Rule::new(46, 0, 65, 1, 65535), Rule::new(1, 0, 87, 1, 65535), Rule::new(49, 0, 94, 1, 65535),
+    Rule::new(50, 0, 114, 1, 65535), Rule::new(42, 0, 129, 1, 65535), Rule::new(44, 0, 152, 1, 65535),
+    Rule::new(11, 0, 171, 1, 65535), Rule::new(43, 0, 190, 1, 65535), Rule::new(45, 0, 216, 1, 65535),
+    Rule::new(41, 0, 234, 1, 65535), Rule::new(22, 0, 253, 1, 65535), Rule::new(23, 0, 265, 1, 65535),
+    Rule::new(17, 0, 284, 1, 65535), Rule::new(57, 0, 303, 1, 65535), Rule::new(10, 0, 313, 1, 65535),
+    Rule::new(35, 0, 328, 1, 65535), Rule::new(37, 0, 347, 1, 65535), Rule::new(36, 0, 361, 1, 65535),
+    Rule::new(13, 0, 381, 1, 65535), Rule::new(55, 0, 394, 1, 65535), Rule::new(28, 0, 409, 1, 65535),
+    Rule::new(25, 0, 420, 1, 65535), Rule::new(34, 0, 436, 1, 65535), Rule::new(9, 0, 447, 1, 65535),
+    Rule::new(56, 0, 460, 1, 65535), Rule::new(33, 0, 475, 1, 65535), Rule::new(3, 0, 491, 1, 65535),
+    Rule::new(4, 0, 515, 1, 65535), Rule::new(5, 0, 536, 1, 65535), Rule::new(30, 0, 560, 1, 65535),
+    Rule::new(29, 0, 574, 1, 65535), Rule::new(27, 0, 588, 1, 65535), Rule::new(26, 0, 602, 1, 65535),
+    Rule::new(21, 0, 617, 1, 65535), Rule::new(6, 0, 632, 1, 65535), Rule::new(8, 0, 643, 1, 65535),
+    Rule::new(16, 0, 654, 1, 65535), Rule::new(7, 0, 665, 1, 65535), Rule::new(39, 0, 674, 1, 65535),
+    Rule::new(14, 0, 683, 1, 65535), Rule::new(12, 0, 692, 1, 65535), Rule::new(18, 0, 701, 1, 65535),
+    Rule::new(20, 0, 721, 1, 65535), Rule::new(19, 0, 741, 1, 65535), Rule::new(38, 0, 759, 1, 65535),
+    Rule::new(24, 0, 773, 1, 65535), Rule::new(54, 0, 786, 1, 65535), Rule::new(32, 0, 803, 1, 65535),
+    Rule::new(51, 0, 815, 1, 65535), Rule::new(53, 0, 830, 1, 65535), Rule::new(52, 0, 852, 1, 65535),
+    Rule::new(15, 0, 874, 1, 65535), Rule::new(31, 0, 882, 1, 65535), Rule::new(40, 0, 896, 1, 65535),
 ];
 static WORDINGS: [u8; 910] = *b"\
-\x0cDigitalOther\
-\x09DnsFailed\
-\x0eDnsInvalidName\
-\x0eDnsNameTooLong\
 \x12I2cArbitrationLoss\
+\x18TcpAcceptConnectionReset\
+\x14TcpAcceptInvalidPort\
+\x15TcpAcceptInvalidState\
 \x06I2cBus\
+\x13UdpBindInvalidState\
+\x0eUdpBindNoRoute\
+\x16TcpConnectInvalidState\
+\x12TcpConnectTimedOut\
+\x12SpiChipSelectFault\
+\x19TcpConnectConnectionReset\
+\x11TcpConnectNoRoute\
+\x12TcpConnectionReset\
+\x0bIoAddrInUse\
+\x12IoAddrNotAvailable\
+\x12IoPermissionDenied\
+\x09DnsFailed\
+\x0eSpiFrameFormat\
+\x12NorFlashNotAligned\
+\x0dNorFlashOther\
+\x13NorFlashOutOfBounds\
+\x0cDigitalOther\
+\x0eDnsInvalidName\
+\x0aIoTimedOut\
+\x0fIoAlreadyExists\
+\x0aIoFmtError\
+\x0cSpiModeFault\
+\x0eDnsNameTooLong\
+\x0fIoUnexpectedEof\
 \x17I2cNoAcknowledgeAddress\
 \x14I2cNoAcknowledgeData\
 \x17I2cNoAcknowledgeUnknown\
-\x08I2cOther\
-\x0aI2cOverrun\
-\x0bIoAddrInUse\
-\x12IoAddrNotAvailable\
-\x0fIoAlreadyExists\
-\x0cIoBrokenPipe\
-\x13IoConnectionAborted\
-\x13IoConnectionRefused\
-\x11IoConnectionReset\
-\x0aIoFmtError\
+\x0dIoUnsupported\
 \x0dIoInterrupted\
 \x0dIoInvalidData\
 \x0eIoInvalidInput\
 \x0eIoNotConnected\
-\x0aIoNotFound\
-\x07IoOther\
-\x0dIoOutOfMemory\
-\x12IoPermissionDenied\
-\x0aIoTimedOut\
-\x0fIoUnexpectedEof\
-\x0dIoUnsupported\
-\x0bIoWriteZero\
-\x08NalOther\
-\x0dNalPipeClosed\
-\x0dNalWouldBlock\
-\x12NorFlashNotAligned\
-\x0dNorFlashOther\
-\x13NorFlashOutOfBounds\
-\x08PwmOther\
-\x12SpiChipSelectFault\
-\x0eSpiFrameFormat\
-\x0cSpiModeFault\
-\x08SpiOther\
+\x0aI2cOverrun\
 \x0aSpiOverrun\
-\x18TcpAcceptConnectionReset\
-\x14TcpAcceptInvalidPort\
-\x15TcpAcceptInvalidState\
-\x19TcpConnectConnectionReset\
-\x16TcpConnectInvalidState\
-\x12TcpConnectionReset\
-\x11TcpConnectNoRoute\
-\x12TcpConnectTimedOut\
-\x13UdpBindInvalidState\
-\x0eUdpBindNoRoute\
+\x0aIoNotFound\
+\x08I2cOther\
+\x08NalOther\
+\x08PwmOther\
+\x08SpiOther\
+\x13IoConnectionRefused\
+\x13IoConnectionAborted\
+\x11IoConnectionReset\
+\x0dNalPipeClosed\
+\x0cIoBrokenPipe\
 \x10UdpRecvTruncated\
+\x0bIoWriteZero\
 \x0eUdpSendNoRoute\
 \x15UdpSendPacketTooLarge\
 \x15UdpSendSocketNotBound\
+\x07IoOther\
+\x0dIoOutOfMemory\
+\x0dNalWouldBlock\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 57] = [

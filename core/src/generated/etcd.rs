@@ -210,157 +210,150 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 121] = [
-    Edge::new(117, 13, 100, 65535, 13), Edge::new(0, 0, 1, 65535, 0), Edge::new(97, 13, 14, 65535, 27),
-    Edge::new(105, 37, 38, 23, 255), Edge::new(101, 45, 46, 65535, 19), Edge::new(113, 68, 70, 65535, 19),
-    Edge::new(100, 30, 35, 21, 255), Edge::new(32, 54, 55, 65535, 15), Edge::new(105, 42, 44, 27, 255),
-    Edge::new(101, 89, 90, 54, 255), Edge::new(108, 13, 40, 65535, 15), Edge::new(97, 107, 108, 67, 255),
-    Edge::new(99, 58, 59, 35, 255), Edge::new(45, 68, 69, 41, 255), Edge::new(32, 19, 20, 10, 255),
-    Edge::new(110, 102, 105, 65, 255), Edge::new(99, 6, 7, 65535, 12), Edge::new(101, 61, 62, 37, 255),
-    Edge::new(119, 13, 107, 65535, 13), Edge::new(101, 67, 68, 65535, 14), Edge::new(32, 111, 112, 69, 255),
-    Edge::new(118, 45, 49, 65535, 18), Edge::new(99, 30, 34, 20, 255), Edge::new(105, 51, 53, 32, 255),
-    Edge::new(111, 18, 25, 65535, 14), Edge::new(100, 40, 41, 25, 255), Edge::new(119, 75, 79, 47, 255),
-    Edge::new(112, 67, 92, 56, 255), Edge::new(104, 89, 91, 55, 255), Edge::new(115, 6, 13, 65535, 12),
-    Edge::new(108, 2, 3, 65535, 12), Edge::new(115, 40, 42, 65535, 18), Edge::new(99, 76, 77, 45, 255),
-    Edge::new(108, 55, 57, 34, 255), Edge::new(99, 13, 18, 65535, 13), Edge::new(97, 42, 43, 26, 255),
-    Edge::new(103, 13, 29, 17, 255), Edge::new(100, 49, 50, 30, 255), Edge::new(114, 107, 109, 68, 255),
-    Edge::new(110, 7, 9, 65535, 15), Edge::new(108, 18, 21, 65535, 20), Edge::new(115, 13, 93, 57, 255),
-    Edge::new(114, 96, 99, 61, 255), Edge::new(110, 100, 101, 62, 255), Edge::new(111, 67, 82, 65535, 14),
-    Edge::new(109, 1, 110, 65535, 7), Edge::new(105, 71, 73, 43, 255), Edge::new(116, 3, 5, 1, 255),
-    Edge::new(118, 13, 106, 66, 255), Edge::new(108, 82, 83, 65535, 17), Edge::new(105, 55, 56, 33, 255),
-    Edge::new(110, 46, 48, 29, 255), Edge::new(100, 13, 28, 16, 255), Edge::new(117, 1, 116, 73, 255),
-    Edge::new(44, 74, 75, 44, 31), Edge::new(110, 83, 85, 65535, 22), Edge::new(114, 61, 63, 65535, 23),
-    Edge::new(108, 94, 95, 58, 255), Edge::new(105, 13, 30, 65535, 20), Edge::new(104, 51, 52, 31, 255),
-    Edge::new(115, 110, 114, 71, 255), Edge::new(102, 14, 15, 6, 255), Edge::new(116, 13, 94, 65535, 16),
-    Edge::new(97, 102, 103, 63, 255), Edge::new(97, 30, 31, 65535, 25), Edge::new(105, 85, 87, 52, 255),
-    Edge::new(116, 2, 6, 65535, 4), Edge::new(109, 31, 32, 18, 255), Edge::new(118, 21, 24, 13, 255),
-    Edge::new(97, 9, 10, 3, 255), Edge::new(110, 25, 26, 14, 255), Edge::new(101, 111, 113, 70, 255),
-    Edge::new(97, 85, 86, 51, 255), Edge::new(115, 100, 102, 65535, 22), Edge::new(108, 7, 8, 2, 255),
-    Edge::new(97, 18, 19, 9, 45), Edge::new(112, 75, 76, 44, 47), Edge::new(116, 31, 33, 19, 255),
-    Edge::new(112, 13, 61, 65535, 14), Edge::new(111, 96, 98, 60, 255), Edge::new(114, 1, 115, 72, 255),
-    Edge::new(32, 70, 71, 65535, 20), Edge::new(32, 3, 4, 0, 255), Edge::new(105, 63, 65, 39, 255),
-    Edge::new(116, 71, 74, 44, 29), Edge::new(110, 13, 54, 65535, 14), Edge::new(110, 85, 88, 53, 255),
-    Edge::new(111, 7, 12, 5, 255), Edge::new(105, 83, 84, 50, 255), Edge::new(115, 30, 36, 22, 255),
-    Edge::new(101, 70, 80, 48, 255), Edge::new(107, 13, 37, 65535, 16), Edge::new(105, 21, 23, 12, 255),
-    Edge::new(109, 13, 45, 65535, 13), Edge::new(108, 96, 97, 59, 255), Edge::new(110, 63, 66, 40, 255),
-    Edge::new(99, 71, 72, 42, 255), Edge::new(101, 1, 2, 65535, 1), Edge::new(114, 25, 27, 15, 255),
-    Edge::new(99, 9, 11, 4, 255), Edge::new(104, 21, 22, 11, 255), Edge::new(105, 46, 47, 28, 255),
-    Edge::new(116, 54, 58, 65535, 16), Edge::new(118, 68, 81, 49, 255), Edge::new(110, 37, 39, 24, 255),
-    Edge::new(105, 102, 104, 64, 255), Edge::new(109, 94, 96, 65535, 21), Edge::new(108, 110, 111, 65535, 11),
-    Edge::new(105, 14, 16, 7, 255), Edge::new(111, 82, 89, 65535, 31), Edge::new(114, 13, 67, 65535, 13),
-    Edge::new(114, 49, 51, 65535, 36), Edge::new(112, 76, 78, 46, 255), Edge::new(108, 58, 60, 36, 255),
-    Edge::new(98, 13, 17, 8, 255), Edge::new(100, 63, 64, 38, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
-    Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 101] = [
+    Edge::new(0, 0, 1, 65535, 14), Edge::new(97, 43, 44, 32, 45), Edge::new(114, 51, 53, 38, 255),
+    Edge::new(102, 77, 78, 58, 255), Edge::new(100, 1, 20, 65535, 4), Edge::new(112, 24, 26, 19, 255),
+    Edge::new(44, 63, 64, 47, 47), Edge::new(110, 40, 42, 31, 255), Edge::new(110, 86, 92, 70, 255),
+    Edge::new(104, 86, 89, 67, 255), Edge::new(105, 27, 29, 21, 255), Edge::new(113, 1, 59, 65535, 20),
+    Edge::new(32, 44, 45, 33, 255), Edge::new(105, 32, 35, 26, 255), Edge::new(117, 24, 27, 65535, 22),
+    Edge::new(99, 20, 22, 16, 255), Edge::new(111, 43, 46, 34, 255), Edge::new(115, 9, 13, 9, 255),
+    Edge::new(108, 86, 91, 69, 255), Edge::new(111, 1, 47, 65535, 22), Edge::new(108, 75, 81, 61, 255),
+    Edge::new(110, 27, 30, 22, 255), Edge::new(101, 75, 77, 65535, 27), Edge::new(32, 32, 33, 24, 255),
+    Edge::new(101, 2, 3, 0, 255), Edge::new(118, 1, 86, 65535, 27), Edge::new(104, 75, 80, 60, 255),
+    Edge::new(97, 64, 65, 48, 255), Edge::new(97, 86, 87, 65, 255), Edge::new(105, 77, 79, 59, 255),
+    Edge::new(115, 2, 6, 3, 255), Edge::new(112, 47, 56, 41, 255), Edge::new(104, 82, 83, 62, 255),
+    Edge::new(104, 48, 50, 36, 255), Edge::new(103, 47, 54, 39, 255), Edge::new(99, 75, 76, 57, 255),
+    Edge::new(108, 1, 32, 65535, 17), Edge::new(118, 2, 7, 4, 255), Edge::new(114, 1, 68, 65535, 23),
+    Edge::new(32, 1, 2, 65535, 16), Edge::new(97, 27, 28, 20, 255), Edge::new(32, 20, 21, 15, 255),
+    Edge::new(116, 47, 57, 42, 255), Edge::new(45, 1, 8, 5, 255), Edge::new(108, 47, 55, 40, 255),
+    Edge::new(121, 1, 94, 65535, 16), Edge::new(100, 47, 48, 65535, 31), Edge::new(32, 24, 25, 18, 255),
+    Edge::new(112, 1, 58, 43, 255), Edge::new(115, 68, 73, 55, 255), Edge::new(115, 1, 74, 56, 255),
+    Edge::new(105, 59, 62, 46, 255), Edge::new(100, 32, 34, 25, 255), Edge::new(107, 86, 90, 68, 255),
+    Edge::new(99, 1, 15, 65535, 36), Edge::new(101, 15, 17, 12, 255), Edge::new(112, 64, 67, 50, 255),
+    Edge::new(98, 1, 14, 10, 255), Edge::new(101, 1, 24, 65535, 12), Edge::new(108, 51, 52, 37, 255),
+    Edge::new(100, 68, 69, 51, 255), Edge::new(105, 94, 95, 72, 255), Edge::new(105, 68, 70, 52, 255),
+    Edge::new(99, 64, 66, 49, 255), Edge::new(97, 1, 9, 65535, 19), Edge::new(115, 20, 23, 17, 255),
+    Edge::new(108, 9, 12, 8, 255), Edge::new(116, 86, 93, 71, 255), Edge::new(112, 68, 72, 54, 255),
+    Edge::new(104, 1, 31, 23, 255), Edge::new(100, 86, 88, 66, 255), Edge::new(110, 2, 5, 2, 255),
+    Edge::new(107, 9, 11, 7, 255), Edge::new(105, 36, 38, 28, 255), Edge::new(99, 9, 10, 6, 255),
+    Edge::new(97, 36, 37, 27, 255), Edge::new(105, 82, 84, 63, 255), Edge::new(105, 15, 19, 14, 255),
+    Edge::new(110, 94, 96, 73, 255), Edge::new(97, 15, 16, 11, 255), Edge::new(116, 59, 63, 47, 29),
+    Edge::new(110, 32, 36, 65535, 22), Edge::new(110, 68, 71, 53, 255), Edge::new(110, 1, 43, 65535, 13),
+    Edge::new(100, 59, 61, 45, 255), Edge::new(101, 48, 49, 35, 255), Edge::new(104, 15, 18, 13, 255),
+    Edge::new(108, 2, 4, 1, 255), Edge::new(105, 40, 41, 30, 255), Edge::new(117, 1, 82, 65535, 20),
+    Edge::new(109, 1, 40, 65535, 19), Edge::new(99, 59, 60, 44, 255), Edge::new(110, 36, 39, 29, 255),
+    Edge::new(101, 47, 51, 65535, 21), Edge::new(116, 1, 75, 65535, 16), Edge::new(118, 82, 85, 64, 255), Edge::EMPTY,
+    Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 128] = [
-    1, 0, 0, 0, 0, 11, 15, 0, 14, 65517, 65, 43, 25, 0, 31, 0, 65509, 0, 33, 47, 24, 0, 5, 0, 0, 0, 0, 65530, 0, 24,
-    1, 0, 0, 0, 0, 0, 0, 0, 0, 65535, 34, 78, 0, 70, 4, 0, 0, 0, 64, 0, 0, 0, 60, 65512, 53, 0, 25, 49, 87, 0, 73, 0,
-    73, 41, 0, 65523, 0, 21, 39, 79, 92, 0, 82, 36, 65535, 45, 0, 0, 0, 84, 0, 97, 20, 0, 0, 65526, 0, 91, 65527, 36,
-    56, 0, 0, 0, 0, 55, 0, 45, 34, 11, 25, 42, 65533, 43, 8, 62, 12, 0, 20, 72, 0, 35, 84, 0, 45, 74, 71, 74, 88, 28,
-    59, 0, 0, 0, 0, 84, 0, 0,
+    0, 0, 65523, 28, 0, 65518, 20, 0, 6, 0, 31, 43, 23, 0, 10, 0, 0, 4, 8, 0, 0, 65515, 37, 0, 0, 0, 0, 0, 0, 65518,
+    0, 65534, 0, 0, 0, 46, 49, 0, 0, 0, 9, 0, 1, 0, 0, 65525, 65511, 20, 14, 0, 0, 23, 43, 0, 0, 0, 18, 0, 65510, 24,
+    38, 0, 65533, 0, 41, 8, 65512, 0, 0, 33, 65518, 0, 0, 59, 63, 20, 0, 23, 3, 65522, 0, 0, 0, 68, 48, 0, 44, 72,
+    65502, 65515, 40, 21, 61, 58, 38, 0, 25, 42, 0, 65531, 28, 0, 54, 42, 0, 0, 0, 0, 56, 0, 0, 80, 0, 67, 6, 0, 10,
+    0, 0, 0, 36, 0, 43, 0, 32, 0, 82, 65532,
 ];
 static WORDED_ROWS: [Rule; 74] = [
-    Rule::new(72, 0, 0, 1, 65535), Rule::new(71, 0, 20, 1, 65535), Rule::new(66, 0, 41, 2, 65535),
-    Rule::new(64, 0, 79, 1, 65535), Rule::new(67, 0, 114, 1, 65535), Rule::new(65, 0, 206, 1, 65535),
-    Rule::new(32, 0, 238, 1, 65535), Rule::new(36, 0, 301, 1, 65535), Rule::new(52, 0, 343, 1, 65535),
-    Rule::new(19, 0, 377, 1, 65535), Rule::new(20, 0, 423, 1, 9), Rule::new(59, 0, 498, 1, 65535),
-    Rule::new(55, 0, 550, 1, 65535), Rule::new(56, 0, 582, 1, 65535), Rule::new(54, 0, 637, 1, 65535),
-    Rule::new(50, 0, 675, 1, 65535), Rule::new(6, 0, 703, 1, 65535), Rule::new(17, 0, 750, 1, 65535),
-    Rule::new(38, 0, 792, 1, 65535), Rule::new(37, 0, 828, 1, 65535), Rule::new(61, 0, 859, 1, 65535),
-    Rule::new(58, 0, 898, 1, 65535), Rule::new(62, 0, 943, 1, 65535), Rule::new(1, 0, 975, 1, 65535),
-    Rule::new(2, 0, 1007, 1, 65535), Rule::new(42, 0, 1033, 1, 65535), Rule::new(11, 0, 1060, 1, 65535),
-    Rule::new(4, 0, 1093, 1, 65535), Rule::new(14, 0, 1123, 1, 65535), Rule::new(18, 0, 1159, 1, 65535),
-    Rule::new(9, 0, 1188, 1, 65535), Rule::new(7, 0, 1230, 1, 65535), Rule::new(8, 0, 1285, 1, 65535),
-    Rule::new(60, 0, 1342, 1, 65535), Rule::new(40, 0, 1380, 1, 65535), Rule::new(43, 0, 1402, 1, 65535),
-    Rule::new(41, 0, 1426, 1, 65535), Rule::new(15, 0, 1449, 1, 65535), Rule::new(33, 0, 1486, 1, 65535),
-    Rule::new(35, 0, 1516, 1, 65535), Rule::new(63, 0, 1566, 1, 65535), Rule::new(16, 0, 1599, 1, 65535),
-    Rule::new(53, 0, 1669, 1, 65535), Rule::new(22, 0, 1698, 1, 65535), Rule::new(45, 0, 1731, 1, 65535),
-    Rule::new(47, 0, 1761, 1, 44), Rule::new(46, 0, 1824, 1, 44), Rule::new(48, 0, 1895, 1, 44),
-    Rule::new(10, 0, 1970, 1, 65535), Rule::new(39, 0, 2008, 1, 65535), Rule::new(34, 0, 2050, 1, 65535),
-    Rule::new(29, 0, 2094, 1, 65535), Rule::new(31, 0, 2131, 1, 65535), Rule::new(30, 0, 2162, 1, 65535),
-    Rule::new(24, 0, 2194, 1, 65535), Rule::new(25, 0, 2231, 1, 65535), Rule::new(51, 0, 2277, 1, 65535),
-    Rule::new(44, 0, 2319, 1, 65535), Rule::new(12, 0, 2346, 1, 65535), Rule::new(21, 0, 2378, 1, 65535),
-    Rule::new(5, 0, 2426, 1, 65535), Rule::new(23, 0, 2473, 1, 65535), Rule::new(49, 0, 2503, 1, 65535),
-    Rule::new(26, 0, 2533, 1, 65535), Rule::new(27, 0, 2570, 1, 65535), Rule::new(28, 0, 2601, 1, 65535),
-    Rule::new(3, 0, 2633, 1, 65535), Rule::new(13, 0, 2663, 1, 65535), Rule::new(57, 0, 2690, 1, 65535),
-    Rule::new(70, 0, 2740, 1, 65535), Rule::new(68, 0, 2778, 1, 65535), Rule::new(69, 0, 2811, 1, 65535),
-    Rule::new(73, 0, 2837, 1, 65535), Rule::new(74, 0, 2859, 1, 65535),
+    Rule::new(40, 0, 0, 1, 65535), Rule::new(67, 0, 22, 1, 65535), Rule::new(60, 0, 114, 1, 65535),
+    Rule::new(69, 0, 152, 1, 65535), Rule::new(64, 0, 178, 1, 65535), Rule::new(16, 0, 213, 1, 65535),
+    Rule::new(42, 0, 283, 1, 65535), Rule::new(66, 0, 310, 2, 65535), Rule::new(11, 0, 348, 1, 65535),
+    Rule::new(4, 0, 381, 1, 65535), Rule::new(68, 0, 411, 1, 65535), Rule::new(51, 0, 444, 1, 65535),
+    Rule::new(9, 0, 486, 1, 65535), Rule::new(7, 0, 528, 1, 65535), Rule::new(8, 0, 583, 1, 65535),
+    Rule::new(73, 0, 640, 1, 65535), Rule::new(65, 0, 662, 1, 65535), Rule::new(52, 0, 694, 1, 65535),
+    Rule::new(72, 0, 728, 1, 65535), Rule::new(15, 0, 748, 1, 65535), Rule::new(26, 0, 785, 1, 65535),
+    Rule::new(27, 0, 822, 1, 65535), Rule::new(28, 0, 853, 1, 65535), Rule::new(49, 0, 885, 1, 65535),
+    Rule::new(3, 0, 915, 1, 65535), Rule::new(71, 0, 945, 1, 65535), Rule::new(34, 0, 966, 1, 65535),
+    Rule::new(29, 0, 1010, 1, 65535), Rule::new(31, 0, 1047, 1, 65535), Rule::new(30, 0, 1078, 1, 65535),
+    Rule::new(14, 0, 1110, 1, 65535), Rule::new(18, 0, 1146, 1, 65535), Rule::new(19, 0, 1175, 1, 65535),
+    Rule::new(20, 0, 1221, 1, 32), Rule::new(54, 0, 1296, 1, 65535), Rule::new(24, 0, 1334, 1, 65535),
+    Rule::new(25, 0, 1371, 1, 65535), Rule::new(21, 0, 1417, 1, 65535), Rule::new(23, 0, 1465, 1, 65535),
+    Rule::new(57, 0, 1495, 1, 65535), Rule::new(12, 0, 1545, 1, 65535), Rule::new(5, 0, 1577, 1, 65535),
+    Rule::new(74, 0, 1624, 1, 65535), Rule::new(6, 0, 1690, 1, 65535), Rule::new(53, 0, 1737, 1, 65535),
+    Rule::new(10, 0, 1766, 1, 65535), Rule::new(22, 0, 1804, 1, 65535), Rule::new(45, 0, 1837, 1, 65535),
+    Rule::new(48, 0, 1867, 1, 47), Rule::new(47, 0, 1942, 1, 47), Rule::new(46, 0, 2005, 1, 47),
+    Rule::new(33, 0, 2076, 1, 65535), Rule::new(35, 0, 2106, 1, 65535), Rule::new(63, 0, 2156, 1, 65535),
+    Rule::new(44, 0, 2189, 1, 65535), Rule::new(50, 0, 2216, 1, 65535), Rule::new(70, 0, 2244, 1, 65535),
+    Rule::new(43, 0, 2282, 1, 65535), Rule::new(32, 0, 2306, 1, 65535), Rule::new(36, 0, 2369, 1, 65535),
+    Rule::new(13, 0, 2411, 1, 65535), Rule::new(41, 0, 2438, 1, 65535), Rule::new(59, 0, 2461, 1, 65535),
+    Rule::new(55, 0, 2513, 1, 65535), Rule::new(56, 0, 2545, 1, 65535), Rule::new(61, 0, 2600, 1, 65535),
+    Rule::new(58, 0, 2639, 1, 65535), Rule::new(39, 0, 2684, 1, 65535), Rule::new(37, 0, 2726, 1, 65535),
+    Rule::new(17, 0, 2757, 1, 65535), Rule::new(38, 0, 2799, 1, 65535), Rule::new(62, 0, 2835, 1, 65535),
+    Rule::new(1, 0, 2867, 1, 65535), Rule::new(2, 0, 2899, 1, 65535),
 ];
 static WORDINGS: [u8; 2925] = *b"\
-\x13election: no leader\
-\x14election: not leader\
-\x24etcdclient: leases keep alive halted\x00\
-\x22etcdclient: no available endpoints\
+\x15etcdserver: no leader\
 \x5betcdclient: no cluster members have a revision higher than the previously received revision\
-\x1fetcdclient: old cluster version\
-\x3eetcdserver: authentication failed, invalid user ID or password\
-\x29etcdserver: authentication is not enabled\
-\x21etcdserver: bad leader transferee\
-\x2detcdserver: can only promote a learner member\
-\x4aetcdserver: can only promote a learner member which is in sync with leader\
-\x33etcdserver: cluster has a downgrade job in progress\
-\x1fetcdserver: cluster ID mismatch\
-\x36etcdserver: cluster version not found during downgrade\
-\x25etcdserver: context deadline exceeded\
-\x1betcdserver: corrupt cluster\
-\x2eetcdserver: duplicate key given in txn request\
-\x29etcdserver: given member URLs are invalid\
-\x23etcdserver: invalid auth management\
-\x1eetcdserver: invalid auth token\
-\x26etcdserver: invalid client api version\
-\x2cetcdserver: invalid downgrade target version\
-\x1fetcdserver: invalid sort option\
-\x1fetcdserver: key is not provided\
-\x19etcdserver: key not found\
+\x25etcdserver: no inflight downgrade job\
+\x19mutex: session is expired\
+\x22etcdclient: no available endpoints\
+\x45etcdserver: re-configuration failed due to not enough started members\
 \x1aetcdserver: leader changed\
+\x24etcdclient: leases keep alive halted\x00\
 \x20etcdserver: lease already exists\
 \x1detcdserver: lease is provided\
-\x23etcdserver: member ID already exist\
-\x1cetcdserver: member not found\
+\x20mutex: Locked by another session\
+\x29etcdserver: rpc not supported for learner\
 \x29etcdserver: mvcc: database space exceeded\
 \x36etcdserver: mvcc: required revision has been compacted\
 \x38etcdserver: mvcc: required revision is a future revision\
-\x25etcdserver: no inflight downgrade job\
-\x15etcdserver: no leader\
-\x17etcdserver: not capable\
-\x16etcdserver: not leader\
+\x15raft proposal dropped\
+\x1fetcdclient: old cluster version\
+\x21etcdserver: bad leader transferee\
+\x13election: no leader\
 \x24etcdserver: Peer URLs already exists\
-\x1detcdserver: permission denied\
-\x31etcdserver: permission is not granted to the role\
-\x20etcdserver: permission not given\
-\x45etcdserver: re-configuration failed due to not enough started members\
-\x1cetcdserver: request canceled\
-\x20etcdserver: request is too large\
-\x1detcdserver: request timed out\
-\x3eetcdserver: request timed out, possibly due to connection lost\
-\x46etcdserver: request timed out, possibly due to previous leader failure\
-\x4aetcdserver: request timed out, waiting for the applied index took too long\
-\x25etcdserver: requested lease not found\
-\x29etcdserver: revision of auth store is old\
+\x24etcdserver: user name already exists\
+\x1eetcdserver: user name is empty\
+\x1fetcdserver: user name not found\
+\x1detcdserver: unhealthy cluster\
+\x1detcdserver: value is provided\
+\x14election: not leader\
 \x2betcdserver: role is not granted to the user\
 \x24etcdserver: role name already exists\
 \x1eetcdserver: role name is empty\
 \x1fetcdserver: role name not found\
+\x23etcdserver: member ID already exist\
+\x1cetcdserver: member not found\
+\x2detcdserver: can only promote a learner member\
+\x4aetcdserver: can only promote a learner member which is in sync with leader\
+\x25etcdserver: context deadline exceeded\
 \x24etcdserver: root user does not exist\
 \x2detcdserver: root user does not have root role\
-\x29etcdserver: rpc not supported for learner\
-\x1aetcdserver: server stopped\
-\x1fetcdserver: too large lease TTL\
 \x2fetcdserver: too many learner members in cluster\
-\x2eetcdserver: too many operations in txn request\
 \x1detcdserver: too many requests\
-\x1detcdserver: unhealthy cluster\
-\x24etcdserver: user name already exists\
-\x1eetcdserver: user name is empty\
-\x1fetcdserver: user name not found\
-\x1detcdserver: value is provided\
-\x1aetcdserver: watch canceled\
 \x31etcdserver: wrong downgrade target version format\
-\x25mutex: lock has already been released\
-\x20mutex: Locked by another session\
-\x19mutex: session is expired\
-\x15raft proposal dropped\
+\x1fetcdserver: too large lease TTL\
+\x2eetcdserver: too many operations in txn request\
 \x41Username/Password and Token configurations are mutually exclusive\
+\x2eetcdserver: duplicate key given in txn request\
+\x1cetcdserver: request canceled\
+\x25etcdserver: requested lease not found\
+\x20etcdserver: request is too large\
+\x1detcdserver: request timed out\
+\x4aetcdserver: request timed out, waiting for the applied index took too long\
+\x3eetcdserver: request timed out, possibly due to connection lost\
+\x46etcdserver: request timed out, possibly due to previous leader failure\
+\x1detcdserver: permission denied\
+\x31etcdserver: permission is not granted to the role\
+\x20etcdserver: permission not given\
+\x1aetcdserver: server stopped\
+\x1betcdserver: corrupt cluster\
+\x25mutex: lock has already been released\
+\x17etcdserver: not capable\
+\x3eetcdserver: authentication failed, invalid user ID or password\
+\x29etcdserver: authentication is not enabled\
+\x1aetcdserver: watch canceled\
+\x16etcdserver: not leader\
+\x33etcdserver: cluster has a downgrade job in progress\
+\x1fetcdserver: cluster ID mismatch\
+\x36etcdserver: cluster version not found during downgrade\
+\x26etcdserver: invalid client api version\
+\x2cetcdserver: invalid downgrade target version\
+\x29etcdserver: revision of auth store is old\
+\x1eetcdserver: invalid auth token\
+\x29etcdserver: given member URLs are invalid\
+\x23etcdserver: invalid auth management\
+\x1fetcdserver: invalid sort option\
+\x1fetcdserver: key is not provided\
+\x19etcdserver: key not found\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,

@@ -211,99 +211,91 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 103] = [
-    Edge::new(118, 10, 12, 6, 255), Edge::new(115, 1, 83, 65535, 2), Edge::new(100, 76, 77, 53, 255),
-    Edge::new(100, 1, 14, 65535, 1), Edge::new(118, 1, 96, 65535, 3), Edge::new(105, 14, 15, 65535, 2),
-    Edge::new(117, 37, 65, 45, 255), Edge::new(108, 6, 7, 3, 255), Edge::new(111, 85, 86, 59, 255),
-    Edge::new(117, 40, 42, 27, 255), Edge::new(32, 3, 4, 1, 255), Edge::new(32, 80, 81, 56, 255),
-    Edge::new(105, 68, 70, 49, 255), Edge::new(117, 96, 98, 68, 255), Edge::new(115, 15, 16, 8, 255),
-    Edge::new(102, 8, 9, 4, 255), Edge::new(98, 93, 95, 66, 255), Edge::new(121, 88, 92, 64, 255),
-    Edge::new(97, 1, 2, 0, 255), Edge::new(114, 75, 79, 55, 255), Edge::new(105, 1, 27, 65535, 2),
-    Edge::new(105, 88, 89, 61, 255), Edge::new(100, 27, 28, 18, 255), Edge::new(100, 37, 43, 65535, 9),
-    Edge::new(97, 18, 19, 10, 255), Edge::new(102, 29, 31, 20, 255), Edge::new(100, 18, 20, 11, 255),
-    Edge::new(103, 53, 55, 37, 255), Edge::new(116, 57, 60, 41, 255), Edge::new(116, 8, 13, 7, 255),
-    Edge::new(101, 57, 59, 40, 255), Edge::new(99, 57, 58, 39, 255), Edge::new(119, 37, 66, 46, 255),
-    Edge::new(100, 48, 49, 32, 255), Edge::new(97, 83, 84, 58, 255), Edge::new(115, 8, 10, 65535, 11),
-    Edge::new(109, 88, 90, 62, 255), Edge::new(102, 1, 24, 15, 255), Edge::new(110, 1, 72, 65535, 1),
-    Edge::new(118, 15, 17, 9, 255), Edge::new(111, 43, 45, 29, 255), Edge::new(0, 0, 1, 65535, 0),
-    Edge::new(102, 10, 11, 5, 255), Edge::new(111, 40, 41, 26, 255), Edge::new(116, 33, 36, 23, 255),
-    Edge::new(108, 1, 67, 47, 255), Edge::new(101, 29, 30, 19, 255), Edge::new(111, 88, 91, 63, 255),
-    Edge::new(99, 53, 54, 36, 255), Edge::new(111, 68, 71, 50, 255), Edge::new(117, 72, 74, 52, 255),
-    Edge::new(97, 93, 94, 65, 255), Edge::new(110, 48, 50, 33, 255), Edge::new(111, 33, 34, 21, 255),
-    Edge::new(97, 37, 38, 24, 255), Edge::new(105, 18, 21, 12, 255), Edge::new(111, 14, 18, 65535, 9),
-    Edge::new(116, 1, 88, 65535, 1), Edge::new(115, 37, 57, 65535, 9), Edge::new(99, 1, 6, 65535, 1),
-    Edge::new(110, 18, 22, 13, 255), Edge::new(99, 37, 40, 65535, 9), Edge::new(114, 83, 85, 65535, 7),
-    Edge::new(127, 3, 5, 2, 255), Edge::new(127, 80, 82, 57, 255), Edge::new(114, 1, 80, 65535, 7),
-    Edge::new(114, 37, 53, 65535, 10), Edge::new(97, 43, 44, 28, 255), Edge::new(115, 62, 63, 43, 255),
-    Edge::new(113, 53, 56, 38, 255), Edge::new(98, 1, 3, 65535, 3), Edge::new(98, 37, 39, 25, 255),
-    Edge::new(113, 37, 52, 35, 255), Edge::new(105, 37, 48, 65535, 9), Edge::new(108, 76, 78, 54, 255),
-    Edge::new(112, 1, 75, 65535, 1), Edge::new(104, 1, 26, 17, 255), Edge::new(101, 1, 23, 14, 255),
-    Edge::new(101, 75, 76, 65535, 11), Edge::new(127, 32, 37, 65535, 8), Edge::new(103, 1, 25, 16, 255),
-    Edge::new(111, 6, 8, 65535, 3), Edge::new(118, 27, 32, 65535, 7), Edge::new(121, 61, 64, 44, 255),
-    Edge::new(32, 32, 33, 65535, 8), Edge::new(105, 61, 62, 42, 12), Edge::new(110, 37, 51, 34, 255),
-    Edge::new(102, 37, 47, 31, 255), Edge::new(111, 72, 73, 51, 255), Edge::new(117, 1, 93, 65535, 2),
-    Edge::new(109, 1, 68, 65535, 1), Edge::new(101, 68, 69, 48, 255), Edge::new(115, 33, 35, 22, 255),
-    Edge::new(101, 37, 46, 30, 255), Edge::new(114, 85, 87, 60, 255), Edge::new(116, 27, 29, 65535, 9),
-    Edge::new(105, 96, 97, 67, 255), Edge::new(116, 37, 61, 65535, 9), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
-    Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 95] = [
+    Edge::new(112, 17, 20, 65535, 11), Edge::new(111, 1, 66, 65535, 0), Edge::new(117, 33, 35, 24, 255),
+    Edge::new(100, 30, 36, 65535, 9), Edge::new(118, 79, 81, 60, 255), Edge::new(98, 74, 75, 55, 255),
+    Edge::new(111, 36, 38, 26, 255), Edge::new(100, 1, 7, 65535, 0), Edge::new(109, 1, 60, 65535, 9),
+    Edge::new(117, 87, 89, 66, 255), Edge::new(111, 3, 4, 1, 255), Edge::new(109, 66, 68, 50, 255),
+    Edge::new(113, 46, 49, 35, 255), Edge::new(101, 30, 39, 27, 255), Edge::new(100, 20, 21, 14, 255),
+    Edge::new(111, 10, 13, 8, 255), Edge::new(110, 74, 78, 58, 255), Edge::new(116, 25, 28, 19, 255),
+    Edge::new(115, 55, 56, 40, 255), Edge::new(121, 87, 91, 68, 255), Edge::new(108, 74, 77, 57, 255),
+    Edge::new(127, 24, 30, 65535, 8), Edge::new(120, 1, 86, 64, 255), Edge::new(118, 7, 9, 5, 255),
+    Edge::new(99, 50, 51, 36, 255), Edge::new(32, 1, 2, 0, 255), Edge::new(101, 50, 52, 37, 255),
+    Edge::new(110, 30, 44, 31, 255), Edge::new(97, 1, 3, 65535, 7), Edge::new(100, 41, 42, 29, 255),
+    Edge::new(108, 20, 22, 15, 255), Edge::new(127, 1, 87, 65535, 1), Edge::new(118, 87, 90, 67, 255),
+    Edge::new(116, 24, 29, 20, 255), Edge::new(98, 30, 32, 22, 255), Edge::new(111, 33, 34, 23, 255),
+    Edge::new(114, 30, 46, 65535, 10), Edge::new(102, 1, 15, 10, 255), Edge::new(102, 79, 80, 59, 255),
+    Edge::new(99, 30, 33, 65535, 9), Edge::new(109, 17, 19, 13, 255), Edge::new(127, 10, 14, 9, 255),
+    Edge::new(112, 66, 69, 51, 255), Edge::new(97, 36, 37, 25, 255), Edge::new(114, 60, 65, 48, 255),
+    Edge::new(117, 1, 82, 61, 255), Edge::new(101, 1, 10, 65535, 7), Edge::new(97, 30, 31, 21, 255),
+    Edge::new(97, 60, 61, 44, 255), Edge::new(100, 60, 62, 45, 255), Edge::new(110, 41, 43, 30, 255),
+    Edge::new(100, 7, 8, 4, 255), Edge::new(116, 50, 53, 38, 255), Edge::new(116, 30, 54, 65535, 9),
+    Edge::new(32, 10, 11, 6, 255), Edge::new(101, 10, 12, 7, 255), Edge::new(103, 46, 48, 34, 255),
+    Edge::new(32, 24, 25, 65535, 8), Edge::new(103, 1, 16, 11, 255), Edge::new(0, 0, 1, 65535, 4),
+    Edge::new(105, 1, 17, 65535, 0), Edge::new(121, 54, 57, 41, 255), Edge::new(119, 30, 59, 43, 255),
+    Edge::new(116, 83, 85, 63, 255), Edge::new(114, 1, 70, 65535, 9), Edge::new(105, 54, 55, 39, 12),
+    Edge::new(103, 83, 84, 62, 255), Edge::new(107, 1, 23, 16, 255), Edge::new(102, 30, 40, 28, 255),
+    Edge::new(105, 74, 76, 56, 255), Edge::new(117, 30, 58, 42, 255), Edge::new(98, 1, 6, 3, 255),
+    Edge::new(110, 60, 64, 47, 255), Edge::new(102, 17, 18, 12, 255), Edge::new(102, 70, 72, 53, 255),
+    Edge::new(99, 46, 47, 33, 255), Edge::new(111, 25, 26, 17, 255), Edge::new(111, 74, 79, 65535, 11),
+    Edge::new(115, 25, 27, 18, 255), Edge::new(115, 30, 50, 65535, 9), Edge::new(101, 70, 71, 52, 255),
+    Edge::new(119, 1, 83, 65535, 0), Edge::new(105, 87, 88, 65, 255), Edge::new(115, 70, 73, 54, 255),
+    Edge::new(113, 30, 45, 32, 255), Edge::new(105, 30, 41, 65535, 9), Edge::new(114, 3, 5, 2, 255),
+    Edge::new(104, 66, 67, 49, 255), Edge::new(105, 60, 63, 46, 255), Edge::new(108, 1, 24, 65535, 7), Edge::EMPTY,
+    Edge::new(116, 1, 74, 65535, 1), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-static EDGE_DISPLACEMENTS: [u16; 128] = [
-    41, 18, 65522, 2, 65516, 0, 46, 2, 0, 0, 47, 3, 65510, 0, 27, 0, 0, 0, 13, 11, 0, 0, 16, 0, 0, 0, 0, 0, 44, 9, 6,
-    64, 20, 27, 65529, 59, 56, 0, 4, 0, 0, 6, 0, 0, 0, 0, 46, 65506, 65493, 70, 5, 65513, 9, 0, 0, 47, 6, 0, 65534, 0,
-    0, 65527, 24, 0, 48, 0, 32, 0, 14, 43, 0, 0, 0, 0, 0, 0, 65526, 0, 16, 0, 0, 23, 36, 0, 0, 68, 0, 75, 27, 0, 0, 0,
-    0, 58, 65529, 37, 0, 14, 60, 0, 0, 0, 0, 0, 0, 57, 0, 0, 56, 65505, 0, 80, 60, 33, 25, 37, 0, 50, 87, 58, 0, 0, 0,
-    0, 65531, 95, 0, 5,
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    59, 65526, 4, 63, 0, 53, 65529, 62, 56, 2, 0, 0, 69, 48, 8, 8, 65508, 60, 56, 65531, 0, 2, 0, 22, 65533, 65523,
+    24, 60, 27, 13, 63, 63, 4, 0, 0, 65533, 65506, 43, 65527, 65521, 1, 34, 0, 45, 27, 7, 73, 33, 14, 17, 0, 0, 65515,
+    44, 12, 65534, 66, 65530, 54, 0, 36, 35, 29, 49,
 ];
 static WORDED_ROWS: [Rule; 69] = [
-    Rule::new(1, 0, 0, 1, 65535), Rule::new(65, 0, 6, 1, 65535), Rule::new(2, 0, 18, 1, 65535),
-    Rule::new(67, 0, 30, 1, 65535), Rule::new(3, 0, 52, 1, 65535), Rule::new(4, 0, 61, 1, 65535),
-    Rule::new(5, 0, 80, 1, 65535), Rule::new(6, 0, 101, 1, 65535), Rule::new(7, 0, 123, 1, 65535),
-    Rule::new(8, 0, 140, 1, 65535), Rule::new(9, 0, 155, 1, 65535), Rule::new(10, 0, 179, 1, 65535),
-    Rule::new(11, 0, 196, 1, 65535), Rule::new(12, 0, 215, 1, 65535), Rule::new(13, 0, 234, 1, 65535),
-    Rule::new(14, 0, 245, 1, 65535), Rule::new(15, 0, 255, 1, 65535), Rule::new(68, 0, 271, 1, 65535),
-    Rule::new(16, 0, 285, 1, 65535), Rule::new(17, 0, 305, 1, 65535), Rule::new(18, 0, 320, 1, 65535),
-    Rule::new(61, 0, 337, 1, 65535), Rule::new(60, 0, 365, 1, 65535), Rule::new(59, 0, 379, 1, 65535),
-    Rule::new(19, 0, 393, 1, 65535), Rule::new(20, 0, 410, 1, 65535), Rule::new(21, 0, 425, 1, 65535),
-    Rule::new(22, 0, 455, 1, 65535), Rule::new(23, 0, 470, 1, 65535), Rule::new(24, 0, 483, 1, 65535),
-    Rule::new(25, 0, 503, 1, 65535), Rule::new(26, 0, 518, 1, 65535), Rule::new(27, 0, 546, 1, 65535),
-    Rule::new(28, 0, 557, 1, 65535), Rule::new(29, 0, 582, 1, 65535), Rule::new(30, 0, 602, 1, 65535),
-    Rule::new(31, 0, 616, 1, 65535), Rule::new(32, 0, 633, 1, 65535), Rule::new(33, 0, 647, 1, 65535),
-    Rule::new(34, 0, 663, 1, 65535), Rule::new(35, 0, 678, 1, 65535), Rule::new(36, 0, 693, 1, 65535),
-    Rule::new(37, 0, 719, 1, 65535), Rule::new(38, 0, 732, 1, 42), Rule::new(39, 0, 763, 1, 65535),
-    Rule::new(40, 0, 776, 1, 65535), Rule::new(41, 0, 789, 1, 65535), Rule::new(42, 0, 803, 1, 65535),
-    Rule::new(43, 0, 818, 1, 65535), Rule::new(58, 0, 837, 1, 65535), Rule::new(62, 0, 854, 1, 65535),
-    Rule::new(44, 0, 874, 1, 65535), Rule::new(45, 0, 884, 1, 65535), Rule::new(46, 0, 895, 1, 65535),
-    Rule::new(47, 0, 913, 1, 65535), Rule::new(69, 0, 929, 1, 65535), Rule::new(66, 0, 949, 1, 65535),
-    Rule::new(48, 0, 965, 1, 65535), Rule::new(49, 0, 987, 1, 65535), Rule::new(50, 0, 1002, 1, 65535),
-    Rule::new(51, 0, 1018, 1, 65535), Rule::new(52, 0, 1048, 1, 65535), Rule::new(53, 0, 1057, 1, 65535),
-    Rule::new(64, 0, 1074, 1, 65535), Rule::new(54, 0, 1092, 1, 65535), Rule::new(55, 0, 1106, 1, 65535),
-    Rule::new(56, 0, 1119, 1, 65535), Rule::new(63, 0, 1136, 1, 65535), Rule::new(57, 0, 1154, 1, 65535),
+    Rule::new(62, 0, 0, 1, 65535), Rule::new(50, 0, 20, 1, 65535), Rule::new(51, 0, 36, 1, 65535),
+    Rule::new(7, 0, 66, 1, 65535), Rule::new(8, 0, 83, 1, 65535), Rule::new(63, 0, 98, 1, 65535),
+    Rule::new(66, 0, 116, 1, 65535), Rule::new(6, 0, 132, 1, 65535), Rule::new(57, 0, 154, 1, 65535),
+    Rule::new(48, 0, 170, 1, 65535), Rule::new(44, 0, 192, 1, 65535), Rule::new(2, 0, 202, 1, 65535),
+    Rule::new(14, 0, 214, 1, 65535), Rule::new(58, 0, 224, 1, 65535), Rule::new(46, 0, 241, 1, 65535),
+    Rule::new(47, 0, 259, 1, 65535), Rule::new(49, 0, 275, 1, 65535), Rule::new(61, 0, 290, 1, 65535),
+    Rule::new(60, 0, 318, 1, 65535), Rule::new(59, 0, 332, 1, 65535), Rule::new(3, 0, 346, 1, 65535),
+    Rule::new(19, 0, 355, 1, 65535), Rule::new(20, 0, 372, 1, 65535), Rule::new(21, 0, 387, 1, 65535),
+    Rule::new(22, 0, 417, 1, 65535), Rule::new(23, 0, 432, 1, 65535), Rule::new(24, 0, 445, 1, 65535),
+    Rule::new(25, 0, 465, 1, 65535), Rule::new(26, 0, 480, 1, 65535), Rule::new(27, 0, 508, 1, 65535),
+    Rule::new(28, 0, 519, 1, 65535), Rule::new(29, 0, 544, 1, 65535), Rule::new(30, 0, 564, 1, 65535),
+    Rule::new(31, 0, 578, 1, 65535), Rule::new(32, 0, 595, 1, 65535), Rule::new(33, 0, 609, 1, 65535),
+    Rule::new(34, 0, 625, 1, 65535), Rule::new(35, 0, 640, 1, 65535), Rule::new(36, 0, 655, 1, 65535),
+    Rule::new(37, 0, 681, 1, 65535), Rule::new(38, 0, 694, 1, 39), Rule::new(39, 0, 725, 1, 65535),
+    Rule::new(40, 0, 738, 1, 65535), Rule::new(41, 0, 751, 1, 65535), Rule::new(9, 0, 765, 1, 65535),
+    Rule::new(10, 0, 789, 1, 65535), Rule::new(11, 0, 806, 1, 65535), Rule::new(12, 0, 825, 1, 65535),
+    Rule::new(64, 0, 844, 1, 65535), Rule::new(68, 0, 862, 1, 65535), Rule::new(43, 0, 876, 1, 65535),
+    Rule::new(69, 0, 895, 1, 65535), Rule::new(17, 0, 915, 1, 65535), Rule::new(18, 0, 930, 1, 65535),
+    Rule::new(65, 0, 947, 1, 65535), Rule::new(1, 0, 959, 1, 65535), Rule::new(42, 0, 965, 1, 65535),
+    Rule::new(67, 0, 980, 1, 65535), Rule::new(55, 0, 1002, 1, 65535), Rule::new(4, 0, 1015, 1, 65535),
+    Rule::new(5, 0, 1034, 1, 65535), Rule::new(56, 0, 1055, 1, 65535), Rule::new(15, 0, 1072, 1, 65535),
+    Rule::new(53, 0, 1088, 1, 65535), Rule::new(16, 0, 1105, 1, 65535), Rule::new(52, 0, 1125, 1, 65535),
+    Rule::new(45, 0, 1134, 1, 65535), Rule::new(13, 0, 1145, 1, 65535), Rule::new(54, 0, 1156, 1, 65535),
 ];
 static WORDINGS: [u8; 1170] = *b"\
-\x05abort\
-\x0bbad request\
-\x0bbad_gateway\
-\x15cluster uninitialized\
-\x08conflict\
-\x12constraint_failure\
-\x14constraint_violation\
-\x15contended_transaction\
+\x13move database error\
+\x0fstream_overflow\
+\x1dstream_replay_volume_exceeded\
 \x10disabled_feature\
 \x0edivide_by_zero\
-\x17document_already_exists\
-\x10document_deleted\
-\x12document_id_exists\
-\x12document_not_found\
-\x0aeval_error\
+\x11validation failed\
+\x0frequest timeout\
+\x15contended_transaction\
+\x0fvalue_too_large\
+\x15request_size_exceeded\
+\x09not_found\
+\x0bbad_gateway\
 \x09forbidden\
-\x0fgateway_timeout\
-\x0dhello timeout\
-\x13index_out_of_bounds\
-\x0einternal_error\
-\x10internal_failure\
+\x10missing identity\
+\x11permission_denied\
+\x0fpermission_loss\
+\x0estack_overflow\
 \x1binvalid object in container\
 \x0dinvalid scope\
 \x0dinvalid token\
+\x08conflict\
 \x10invalid_argument\
 \x0einvalid_bounds\
 \x1dinvalid_computed_field_access\
@@ -327,32 +319,35 @@ static WORDINGS: [u8; 1170] = *b"\
 \x0cinvalid_type\
 \x0cinvalid_unit\
 \x0dinvalid_write\
-\x0elimit_exceeded\
-\x12method_not_allowed\
-\x10missing identity\
-\x13move database error\
-\x09not_found\
-\x0anull_value\
-\x11permission_denied\
-\x0fpermission_loss\
-\x13precondition failed\
-\x0frequest timeout\
-\x15request_size_exceeded\
-\x0estack_overflow\
-\x0fstream_overflow\
-\x1dstream_replay_volume_exceeded\
-\x08time_out\
-\x10tmp_write_failed\
+\x17document_already_exists\
+\x10document_deleted\
+\x12document_id_exists\
+\x12document_not_found\
 \x11too many requests\
-\x0dtype_mismatch\
+\x0dhello timeout\
+\x12method_not_allowed\
+\x13precondition failed\
+\x0einternal_error\
+\x10internal_failure\
+\x0bbad request\
+\x05abort\
+\x0elimit_exceeded\
+\x15cluster uninitialized\
 \x0cunauthorized\
+\x12constraint_failure\
+\x14constraint_violation\
 \x10unbound_variable\
-\x11validation failed\
-\x0fvalue_too_large\
+\x0fgateway_timeout\
+\x10tmp_write_failed\
+\x13index_out_of_bounds\
+\x08time_out\
+\x0anull_value\
+\x0aeval_error\
+\x0dtype_mismatch\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 75] = [

@@ -90,62 +90,61 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 40] = [
-    Edge::new(105, 31, 33, 21, 255), Edge::new(105, 1, 21, 12, 255), Edge::new(111, 4, 6, 2, 255),
-    Edge::new(0, 0, 1, 65535, 0), Edge::new(116, 31, 34, 22, 255), Edge::new(111, 7, 14, 65535, 2),
-    Edge::new(98, 2, 3, 0, 255), Edge::new(115, 16, 17, 8, 255), Edge::new(113, 11, 12, 5, 255),
-    Edge::new(115, 1, 31, 65535, 7), Edge::new(99, 26, 27, 16, 255), Edge::new(108, 7, 8, 65535, 6),
-    Edge::new(117, 22, 24, 14, 255), Edge::new(99, 1, 7, 65535, 1), Edge::new(101, 8, 10, 4, 255),
-    Edge::new(114, 8, 11, 65535, 8), Edge::new(101, 4, 5, 1, 255), Edge::new(117, 2, 4, 65535, 4),
-    Edge::new(114, 1, 30, 19, 255), Edge::new(114, 26, 28, 17, 255), Edge::new(105, 35, 37, 24, 255),
-    Edge::new(115, 11, 13, 6, 255), Edge::new(104, 35, 36, 23, 255), Edge::new(102, 1, 20, 11, 255),
-    Edge::new(99, 8, 9, 3, 255), Edge::new(116, 1, 35, 65535, 1), Edge::new(113, 1, 26, 65535, 5),
-    Edge::new(101, 22, 23, 13, 255), Edge::new(97, 1, 2, 65535, 1), Edge::new(110, 14, 16, 65535, 3),
-    Edge::new(110, 1, 22, 65535, 1), Edge::new(116, 26, 29, 18, 255), Edge::new(116, 16, 18, 9, 255),
-    Edge::new(112, 1, 25, 15, 255), Edge::new(100, 14, 15, 7, 255), Edge::new(101, 31, 32, 20, 255),
-    Edge::new(101, 1, 19, 10, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 37] = [
+    Edge::new(120, 1, 32, 65535, 0), Edge::new(111, 1, 21, 15, 255), Edge::new(0, 0, 1, 65535, 6),
+    Edge::new(101, 10, 11, 6, 255), Edge::new(104, 1, 15, 10, 255), Edge::new(113, 16, 18, 12, 255),
+    Edge::new(105, 10, 12, 7, 255), Edge::new(99, 7, 8, 4, 255), Edge::new(99, 22, 24, 65535, 8),
+    Edge::new(99, 1, 4, 65535, 0), Edge::new(110, 4, 6, 3, 255), Edge::new(98, 1, 3, 1, 255),
+    Edge::new(105, 1, 16, 65535, 0), Edge::new(113, 24, 25, 17, 255), Edge::new(115, 24, 26, 18, 255),
+    Edge::new(97, 22, 23, 16, 255), Edge::new(117, 1, 31, 22, 255), Edge::new(97, 16, 17, 11, 255),
+    Edge::new(99, 4, 5, 2, 255), Edge::new(116, 1, 28, 65535, 0), Edge::new(97, 28, 29, 20, 255),
+    Edge::new(108, 1, 20, 14, 255), Edge::new(100, 1, 7, 65535, 0), Edge::new(116, 10, 14, 9, 255),
+    Edge::new(102, 22, 27, 19, 255), Edge::new(101, 32, 34, 24, 255), Edge::new(99, 32, 33, 23, 255),
+    Edge::new(105, 7, 9, 5, 255), Edge::new(114, 10, 13, 8, 255), Edge::new(97, 1, 2, 0, 255),
+    Edge::new(116, 28, 30, 21, 255), Edge::new(107, 1, 19, 13, 255), Edge::new(101, 1, 10, 65535, 7),
+    Edge::new(114, 1, 22, 65535, 0), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 32] = [
-    3, 0, 4, 65516, 0, 20, 23, 65527, 0, 0, 4, 65534, 65527, 13, 65534, 21, 0, 65530, 0, 16, 3, 65532, 5, 0, 7, 0, 9,
-    0, 0, 32, 3, 0,
+    2, 0, 65524, 65534, 0, 2, 17, 65535, 0, 12, 10, 19, 2, 16, 65535, 0, 0, 0, 0, 5, 2, 65528, 0, 0, 65524, 65524, 0,
+    65535, 65528, 28, 18, 2,
 ];
 static WORDED_ROWS: [Rule; 25] = [
-    Rule::new(3, 0, 0, 1, 65535), Rule::new(4, 0, 11, 1, 65535), Rule::new(5, 0, 31, 1, 65535),
-    Rule::new(15, 0, 50, 1, 65535), Rule::new(14, 0, 68, 1, 65535), Rule::new(18, 0, 80, 1, 65535),
-    Rule::new(19, 0, 103, 1, 65535), Rule::new(20, 0, 127, 1, 65535), Rule::new(6, 0, 142, 1, 65535),
-    Rule::new(7, 0, 165, 1, 65535), Rule::new(21, 0, 191, 1, 65535), Rule::new(1, 0, 206, 1, 65535),
-    Rule::new(8, 0, 217, 1, 65535), Rule::new(16, 0, 237, 1, 65535), Rule::new(22, 0, 250, 1, 65535),
-    Rule::new(17, 0, 272, 1, 65535), Rule::new(9, 0, 286, 1, 65535), Rule::new(10, 0, 302, 1, 65535),
-    Rule::new(11, 0, 320, 1, 65535), Rule::new(23, 0, 338, 1, 65535), Rule::new(2, 0, 362, 1, 65535),
-    Rule::new(12, 0, 375, 1, 65535), Rule::new(24, 0, 396, 1, 65535), Rule::new(13, 0, 416, 1, 65535),
-    Rule::new(25, 0, 432, 1, 65535),
+    Rule::new(6, 0, 0, 1, 65535), Rule::new(23, 0, 23, 1, 65535), Rule::new(15, 0, 47, 1, 65535),
+    Rule::new(22, 0, 65, 1, 65535), Rule::new(7, 0, 87, 1, 65535), Rule::new(8, 0, 113, 1, 65535),
+    Rule::new(2, 0, 133, 1, 65535), Rule::new(12, 0, 146, 1, 65535), Rule::new(14, 0, 167, 1, 65535),
+    Rule::new(24, 0, 179, 1, 65535), Rule::new(9, 0, 199, 1, 65535), Rule::new(5, 0, 215, 1, 65535),
+    Rule::new(11, 0, 234, 1, 65535), Rule::new(16, 0, 252, 1, 65535), Rule::new(13, 0, 265, 1, 65535),
+    Rule::new(17, 0, 281, 1, 65535), Rule::new(3, 0, 295, 1, 65535), Rule::new(18, 0, 306, 1, 65535),
+    Rule::new(19, 0, 329, 1, 65535), Rule::new(1, 0, 353, 1, 65535), Rule::new(4, 0, 364, 1, 65535),
+    Rule::new(25, 0, 384, 1, 65535), Rule::new(10, 0, 401, 1, 65535), Rule::new(20, 0, 419, 1, 65535),
+    Rule::new(21, 0, 434, 1, 65535),
 ];
 static WORDINGS: [u8; 449] = *b"\
-\x0aAbortError\
-\x13AuthenticationError\
-\x12AuthorizationError\
-\x11ClientClosedError\
-\x0bClientError\
-\x16ClientRequestException\
-\x17ClientResponseException\
-\x0eCodecException\
 \x16ConstraintFailureError\
-\x19ContendedTransactionError\
-\x0eEventException\
-\x0aFaunaError\
-\x13InvalidRequestError\
-\x0cNetworkError\
-\x15NullDocumentException\
-\x0dProtocolError\
-\x0fQueryCheckError\
-\x11QueryRuntimeError\
-\x11QueryTimeoutError\
 \x17RetryableFaunaException\
+\x11ClientClosedError\
+\x15NullDocumentException\
+\x19ContendedTransactionError\
+\x13InvalidRequestError\
 \x0cServiceError\
 \x14ServiceInternalError\
+\x0bClientError\
 \x13ServiceTimeoutError\
+\x0fQueryCheckError\
+\x12AuthorizationError\
+\x11QueryTimeoutError\
+\x0cNetworkError\
 \x0fThrottlingError\
+\x0dProtocolError\
+\x0aAbortError\
+\x16ClientRequestException\
+\x17ClientResponseException\
+\x0aFaunaError\
+\x13AuthenticationError\
 \x10TimeoutException\
+\x11QueryRuntimeError\
+\x0eCodecException\
+\x0eEventException\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,

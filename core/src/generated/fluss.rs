@@ -232,46 +232,44 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 24] = [
-    Edge::new(119, 5, 16, 9, 255), Edge::new(114, 11, 13, 6, 255), Edge::new(101, 10, 11, 65535, 25),
-    Edge::new(115, 10, 14, 7, 255), Edge::new(101, 1, 2, 0, 255), Edge::new(105, 3, 4, 1, 255),
-    Edge::new(101, 11, 12, 5, 255), Edge::new(108, 3, 5, 65535, 6), Edge::new(98, 5, 6, 2, 255),
-    Edge::new(104, 5, 7, 65535, 14), Edge::new(119, 7, 15, 8, 255), Edge::new(105, 1, 17, 10, 255),
-    Edge::new(115, 19, 21, 13, 255), Edge::new(114, 7, 9, 4, 255), Edge::new(107, 19, 20, 12, 255),
-    Edge::new(117, 7, 10, 65535, 16), Edge::new(1, 0, 22, 14, 255), Edge::new(117, 1, 19, 65535, 2),
-    Edge::new(-2, 0, 1, 65535, 0), Edge::new(105, 7, 8, 3, 255), Edge::new(109, 1, 18, 11, 255), Edge::EMPTY,
-    Edge::new(102, 1, 3, 65535, 1), Edge::EMPTY,
+static EDGES: [Edge; 19] = [
+    Edge::new(109, 7, 10, 7, 255), Edge::new(100, 1, 4, 2, 255), Edge::new(32, 7, 8, 5, 255),
+    Edge::new(-2, 0, 1, 65535, 6), Edge::new(1, 0, 17, 14, 255), Edge::new(111, 1, 15, 12, 255),
+    Edge::new(104, 1, 7, 65535, 26), Edge::new(114, 7, 13, 10, 255), Edge::new(39, 1, 2, 0, 255),
+    Edge::new(98, 1, 3, 1, 255), Edge::new(101, 7, 9, 6, 255), Edge::new(119, 1, 16, 13, 255),
+    Edge::new(112, 7, 12, 9, 255), Edge::new(110, 1, 14, 11, 255), Edge::new(111, 7, 11, 8, 255),
+    Edge::new(103, 1, 6, 4, 255), Edge::new(101, 1, 5, 3, 255), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 16] = [
-    65533, 0, 0, 7, 16, 11, 1, 0, 9, 7, 0, 0, 5, 20, 0, 0,
+    0, 65529, 0, 0, 65534, 3, 0, 8, 65530, 5, 6, 0, 0, 2, 12, 0,
 ];
 static WORDED_ROWS: [Rule; 15] = [
-    Rule::new(-2, 27, 0, 3, 65535), Rule::new(-2, 28, 27, 3, 65535), Rule::new(-2, 17, 40, 2, 65535),
-    Rule::new(-2, 18, 67, 2, 65535), Rule::new(-2, 19, 107, 2, 65535), Rule::new(-2, 25, 142, 3, 65535),
-    Rule::new(-2, 24, 214, 2, 65535), Rule::new(-2, 21, 251, 2, 65535), Rule::new(-2, 20, 296, 2, 65535),
-    Rule::new(-2, 16, 326, 2, 65535), Rule::new(-2, 23, 350, 2, 65535), Rule::new(-2, 29, 374, 2, 65535),
-    Rule::new(-2, 26, 415, 3, 65535), Rule::new(-2, 22, 446, 2, 65535), Rule::new(1, 16, 474, 2, 65535),
+    Rule::new(-2, 28, 0, 3, 65535), Rule::new(-2, 17, 13, 2, 65535), Rule::new(-2, 23, 40, 2, 65535),
+    Rule::new(-2, 27, 64, 3, 65535), Rule::new(-2, 29, 91, 2, 65535), Rule::new(-2, 20, 132, 2, 65535),
+    Rule::new(-2, 19, 162, 2, 65535), Rule::new(-2, 18, 197, 2, 65535), Rule::new(-2, 21, 237, 2, 65535),
+    Rule::new(-2, 24, 282, 2, 65535), Rule::new(-2, 25, 319, 3, 65535), Rule::new(-2, 26, 391, 3, 65535),
+    Rule::new(-2, 22, 422, 2, 65535), Rule::new(-2, 16, 450, 2, 65535), Rule::new(1, 16, 474, 2, 65535),
 ];
 static WORDINGS: [u8; 546] = *b"\
-\x09Expected \x0f elements, got \x00\
 \x07Field \'\x03\': \x00\
 \x18Fluss buffer exhausted: \x01.\
-\x25Fluss hitting illegal argument error \x01.\
-\x20Fluss hitting row convert error \x01.\
-\x33Fluss hitting unexpected error The fetching offset \x12 is out of range: \x00\
-\x23Fluss hitting unexpected rpc error \x00\
-\x2aFluss hitting unsupported operation error \x01.\
-\x1bFluss hitting wakeup error \x01.\
-\x15Fluss writer closed: \x01.\
 \x15Invalid server type: \x01.\
+\x09Expected \x0f elements, got \x00\
 \x26Missing value for non-nullable field \'\x01\'\
+\x1bFluss hitting wakeup error \x01.\
+\x20Fluss hitting row convert error \x01.\
+\x25Fluss hitting illegal argument error \x01.\
+\x2aFluss hitting unsupported operation error \x01.\
+\x23Fluss hitting unexpected rpc error \x00\
+\x33Fluss hitting unexpected error The fetching offset \x12 is out of range: \x00\
 \x0fUnknown field \'\x0d\'. Expected: \x00\
 \x19Unsupported API version: \x01.\
+\x15Fluss writer closed: \x01.\
 \x45Fluss hitting unexpected rpc error connection error: ConnectionError(\x01)\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 97] = [

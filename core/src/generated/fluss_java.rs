@@ -257,215 +257,208 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 165] = [
-    Edge::new(99, 23, 24, 14, 255), Edge::new(104, 1, 38, 24, 255), Edge::new(112, 146, 148, 95, 255),
-    Edge::new(99, 62, 63, 42, 255), Edge::new(99, 123, 124, 65535, 8), Edge::new(97, 118, 119, 77, 255),
-    Edge::new(111, 8, 10, 5, 255), Edge::new(97, 114, 115, 75, 255), Edge::new(99, 117, 118, 65535, 2),
-    Edge::new(112, 2, 3, 0, 255), Edge::new(115, 111, 113, 74, 255), Edge::new(101, 88, 89, 58, 255),
-    Edge::new(98, 135, 136, 87, 255), Edge::new(112, 102, 103, 67, 255), Edge::new(109, 108, 111, 65535, 6),
-    Edge::new(116, 93, 96, 65535, 3), Edge::new(110, 48, 50, 32, 255), Edge::new(113, 123, 127, 82, 255),
-    Edge::new(101, 16, 22, 13, 255), Edge::new(116, 30, 32, 19, 255), Edge::new(97, 1, 2, 65535, 1),
-    Edge::new(110, 120, 122, 79, 255), Edge::new(111, 1, 102, 65535, 1), Edge::new(99, 120, 121, 78, 255),
-    Edge::new(114, 123, 128, 65535, 6), Edge::new(110, 8, 9, 4, 255), Edge::new(115, 11, 15, 9, 255),
-    Edge::new(111, 91, 93, 65535, 2), Edge::new(101, 4, 5, 1, 255), Edge::new(97, 55, 56, 37, 255),
-    Edge::new(101, 91, 92, 60, 255), Edge::new(98, 1, 7, 3, 255), Edge::new(105, 16, 23, 65535, 3),
-    Edge::new(112, 34, 36, 22, 255), Edge::new(97, 133, 134, 86, 255), Edge::new(117, 45, 72, 48, 255),
-    Edge::new(114, 34, 37, 23, 255), Edge::new(115, 1, 117, 65535, 1), Edge::new(114, 55, 57, 38, 255),
-    Edge::new(105, 1, 39, 65535, 1), Edge::new(114, 45, 58, 65535, 9), Edge::new(101, 34, 35, 21, 255),
-    Edge::new(101, 98, 100, 65, 255), Edge::new(109, 11, 13, 7, 255), Edge::new(110, 39, 41, 65535, 2),
-    Edge::new(97, 78, 79, 65535, 4), Edge::new(117, 102, 104, 68, 255), Edge::new(104, 118, 120, 65535, 6),
-    Edge::new(110, 139, 141, 65535, 8), Edge::new(116, 152, 156, 100, 255), Edge::new(98, 45, 47, 30, 255),
-    Edge::new(119, 1, 159, 103, 255), Edge::new(100, 124, 125, 80, 255), Edge::new(116, 124, 126, 81, 255),
-    Edge::new(116, 75, 77, 51, 255), Edge::new(111, 78, 85, 65535, 3), Edge::new(115, 81, 83, 54, 255),
-    Edge::new(115, 146, 149, 96, 255), Edge::new(110, 93, 94, 61, 255), Edge::new(97, 67, 68, 65535, 9),
-    Edge::new(97, 81, 82, 53, 255), Edge::new(110, 75, 76, 50, 255), Edge::new(97, 16, 17, 65535, 8),
-    Edge::new(108, 30, 31, 18, 255), Edge::new(114, 111, 112, 73, 255), Edge::new(0, 0, 1, 65535, 0),
-    Edge::new(97, 17, 18, 10, 255), Edge::new(99, 45, 48, 65535, 9), Edge::new(98, 68, 69, 45, 255),
-    Edge::new(101, 153, 155, 99, 255), Edge::new(116, 1, 138, 65535, 1), Edge::new(102, 1, 28, 65535, 1),
-    Edge::new(114, 93, 95, 62, 255), Edge::new(114, 138, 150, 97, 255), Edge::new(101, 114, 116, 76, 255),
-    Edge::new(100, 1, 16, 65535, 1), Edge::new(115, 79, 80, 52, 255), Edge::new(111, 48, 51, 33, 255),
-    Edge::new(105, 67, 71, 47, 255), Edge::new(111, 85, 86, 56, 255), Edge::new(97, 105, 106, 69, 255),
-    Edge::new(98, 73, 74, 49, 255), Edge::new(101, 41, 43, 27, 255), Edge::new(117, 2, 4, 65535, 4),
-    Edge::new(107, 23, 25, 15, 255), Edge::new(101, 117, 123, 65535, 2), Edge::new(101, 141, 142, 90, 255),
-    Edge::new(97, 139, 140, 89, 255), Edge::new(111, 133, 135, 65535, 7), Edge::new(114, 85, 87, 57, 255),
-    Edge::new(109, 45, 53, 35, 255), Edge::new(101, 1, 27, 17, 255), Edge::new(101, 62, 64, 65535, 13),
-    Edge::new(101, 96, 98, 65535, 17), Edge::new(117, 16, 26, 16, 255), Edge::new(116, 139, 144, 92, 255),
-    Edge::new(101, 28, 29, 65535, 2), Edge::new(116, 88, 90, 59, 255), Edge::new(110, 29, 30, 65535, 6),
-    Edge::new(99, 108, 110, 72, 255), Edge::new(115, 85, 88, 65535, 4), Edge::new(111, 4, 6, 2, 255),
-    Edge::new(114, 8, 11, 65535, 7), Edge::new(109, 19, 20, 11, 255), Edge::new(110, 105, 107, 70, 255),
-    Edge::new(111, 138, 146, 65535, 7), Edge::new(114, 68, 70, 46, 255), Edge::new(108, 48, 49, 31, 255),
-    Edge::new(119, 152, 157, 101, 255), Edge::new(105, 138, 145, 93, 255), Edge::new(108, 1, 78, 65535, 1),
-    Edge::new(105, 11, 12, 6, 255), Edge::new(112, 58, 60, 40, 255), Edge::new(97, 45, 46, 29, 255),
-    Edge::new(108, 39, 40, 25, 255), Edge::new(110, 130, 132, 85, 255), Edge::new(108, 28, 34, 65535, 5),
-    Edge::new(99, 58, 59, 39, 255), Edge::new(97, 98, 99, 64, 255), Edge::new(112, 1, 105, 65535, 9),
-    Edge::new(115, 41, 44, 28, 255), Edge::new(115, 45, 62, 65535, 8), Edge::new(116, 79, 81, 65535, 9),
-    Edge::new(99, 153, 154, 98, 255), Edge::new(100, 41, 42, 26, 255), Edge::new(108, 96, 101, 66, 255),
-    Edge::new(99, 96, 97, 63, 255), Edge::new(97, 130, 131, 84, 255), Edge::new(100, 45, 52, 34, 255),
-    Edge::new(111, 45, 54, 36, 255), Edge::new(107, 151, 152, 65535, 7), Edge::new(114, 1, 108, 65535, 2),
-    Edge::new(113, 58, 61, 41, 255), Edge::new(116, 29, 33, 20, 255), Edge::new(99, 1, 8, 65535, 2),
-    Edge::new(116, 64, 66, 44, 255), Edge::new(98, 108, 109, 71, 255), Edge::new(120, 19, 21, 12, 255),
-    Edge::new(101, 135, 137, 88, 255), Edge::new(116, 117, 133, 65535, 2), Edge::new(97, 138, 139, 65535, 5),
-    Edge::new(116, 128, 130, 65535, 9), Edge::new(112, 45, 55, 65535, 8), Edge::new(101, 78, 84, 55, 255),
-    Edge::new(118, 41, 45, 65535, 7), Edge::new(115, 151, 158, 102, 255), Edge::new(98, 146, 147, 94, 255),
-    Edge::new(110, 1, 91, 65535, 1), Edge::new(110, 17, 19, 65535, 12), Edge::new(117, 1, 151, 65535, 2),
-    Edge::new(114, 11, 14, 8, 255), Edge::new(116, 108, 114, 65535, 9), Edge::new(107, 1, 73, 65535, 2),
-    Edge::new(110, 128, 129, 83, 255), Edge::new(116, 45, 67, 65535, 8), Edge::new(114, 64, 65, 43, 255),
-    Edge::new(115, 73, 75, 65535, 3), Edge::new(115, 152, 153, 65535, 8), Edge::new(112, 141, 143, 91, 255),
-    Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 140] = [
+    Edge::new(114, 32, 48, 35, 255), Edge::new(120, 65, 69, 52, 255), Edge::new(120, 111, 124, 95, 255),
+    Edge::new(97, 2, 3, 0, 255), Edge::new(120, 33, 36, 26, 255), Edge::new(109, 111, 118, 90, 255),
+    Edge::new(97, 103, 104, 78, 255), Edge::new(109, 1, 70, 65535, 0), Edge::new(110, 41, 42, 30, 255),
+    Edge::new(111, 76, 80, 60, 255), Edge::new(105, 28, 29, 21, 255), Edge::new(114, 120, 122, 93, 255),
+    Edge::new(117, 113, 115, 87, 255), Edge::new(116, 92, 99, 65535, 0), Edge::new(102, 60, 63, 47, 255),
+    Edge::new(117, 103, 108, 82, 255), Edge::new(101, 76, 79, 59, 255), Edge::new(100, 73, 74, 55, 255),
+    Edge::new(114, 88, 90, 67, 255), Edge::new(111, 2, 8, 5, 255), Edge::new(108, 92, 96, 72, 255),
+    Edge::new(97, 32, 33, 65535, 12), Edge::new(101, 24, 25, 18, 255), Edge::new(100, 76, 78, 58, 255),
+    Edge::new(107, 57, 58, 43, 255), Edge::new(120, 1, 127, 65535, 0), Edge::new(108, 24, 26, 19, 255),
+    Edge::new(97, 16, 17, 12, 255), Edge::new(105, 103, 105, 79, 255), Edge::new(109, 33, 35, 25, 255),
+    Edge::new(111, 32, 45, 65535, 0), Edge::new(103, 1, 53, 65535, 17), Edge::new(100, 111, 116, 88, 255),
+    Edge::new(115, 92, 98, 74, 255), Edge::new(110, 32, 44, 32, 255), Edge::new(108, 18, 19, 13, 255),
+    Edge::new(99, 127, 129, 99, 255), Edge::new(108, 65, 66, 49, 255), Edge::new(110, 1, 73, 65535, 0),
+    Edge::new(121, 1, 131, 65535, 8), Edge::new(108, 11, 13, 9, 255), Edge::new(111, 111, 119, 91, 255),
+    Edge::new(117, 1, 125, 96, 255), Edge::new(102, 37, 39, 28, 255), Edge::new(98, 127, 128, 98, 255),
+    Edge::new(97, 86, 87, 65, 255), Edge::new(102, 73, 75, 56, 255), Edge::new(110, 16, 21, 15, 255),
+    Edge::new(122, 1, 134, 103, 255), Edge::new(112, 16, 22, 16, 255), Edge::new(120, 103, 109, 83, 255),
+    Edge::new(117, 32, 50, 37, 255), Edge::new(108, 2, 6, 3, 255), Edge::new(0, 0, 1, 65535, 7),
+    Edge::new(97, 11, 12, 8, 255), Edge::new(110, 82, 84, 63, 255), Edge::new(100, 1, 28, 65535, 0),
+    Edge::new(100, 37, 38, 27, 255), Edge::new(97, 111, 112, 85, 255), Edge::new(116, 16, 24, 65535, 1),
+    Edge::new(114, 76, 81, 61, 255), Edge::new(110, 92, 97, 73, 255), Edge::new(115, 32, 49, 36, 255),
+    Edge::new(102, 92, 94, 70, 255), Edge::new(99, 99, 100, 75, 255), Edge::new(110, 65, 67, 50, 255),
+    Edge::new(108, 32, 41, 65535, 0), Edge::new(99, 60, 62, 46, 255), Edge::new(105, 1, 60, 65535, 0),
+    Edge::new(97, 88, 89, 66, 255), Edge::new(116, 2, 9, 6, 255), Edge::new(116, 41, 43, 31, 255),
+    Edge::new(119, 127, 130, 100, 255), Edge::new(97, 53, 54, 40, 255), Edge::new(119, 32, 51, 38, 255),
+    Edge::new(101, 1, 32, 65535, 3), Edge::new(108, 111, 117, 89, 255), Edge::new(119, 1, 126, 97, 255),
+    Edge::new(112, 1, 86, 65535, 0), Edge::new(99, 32, 37, 65535, 0), Edge::new(99, 1, 16, 65535, 10),
+    Edge::new(118, 76, 85, 64, 255), Edge::new(115, 111, 123, 94, 255), Edge::new(100, 131, 132, 101, 255),
+    Edge::new(116, 103, 107, 81, 255), Edge::new(97, 33, 34, 24, 255), Edge::new(115, 1, 103, 65535, 14),
+    Edge::new(101, 92, 93, 69, 255), Edge::new(101, 32, 40, 29, 255), Edge::new(104, 1, 57, 65535, 0),
+    Edge::new(97, 82, 83, 62, 255), Edge::new(115, 57, 59, 44, 255), Edge::new(114, 1, 92, 65535, 18),
+    Edge::new(105, 120, 121, 92, 255), Edge::new(98, 1, 11, 65535, 3), Edge::new(114, 11, 15, 11, 255),
+    Edge::new(115, 103, 106, 80, 255), Edge::new(114, 16, 23, 17, 255), Edge::new(105, 99, 101, 76, 255),
+    Edge::new(111, 28, 31, 23, 255), Edge::new(97, 1, 2, 65535, 9), Edge::new(116, 76, 82, 65535, 9),
+    Edge::new(110, 18, 20, 14, 255), Edge::new(108, 45, 46, 33, 255), Edge::new(110, 28, 30, 22, 255),
+    Edge::new(105, 86, 88, 65535, 8), Edge::new(110, 2, 7, 4, 255), Edge::new(117, 65, 68, 51, 255),
+    Edge::new(111, 1, 76, 65535, 3), Edge::new(121, 2, 10, 7, 255), Edge::new(105, 113, 114, 86, 255),
+    Edge::new(110, 53, 56, 42, 255), Edge::new(107, 60, 64, 48, 255), Edge::new(116, 1, 111, 65535, 9),
+    Edge::new(114, 45, 47, 34, 255), Edge::new(101, 2, 5, 2, 255), Edge::new(105, 92, 95, 71, 255),
+    Edge::new(121, 103, 110, 84, 255), Edge::new(99, 70, 71, 53, 255), Edge::new(102, 16, 18, 65535, 1),
+    Edge::new(102, 1, 52, 39, 255), Edge::new(120, 92, 102, 77, 255), Edge::new(101, 53, 55, 41, 255),
+    Edge::new(116, 86, 91, 68, 255), Edge::new(97, 76, 77, 57, 255), Edge::new(114, 111, 120, 65535, 0),
+    Edge::new(116, 131, 133, 102, 255), Edge::new(98, 111, 113, 65535, 0), Edge::new(109, 11, 14, 10, 255),
+    Edge::new(117, 16, 27, 20, 255), Edge::new(97, 60, 61, 45, 255), Edge::new(99, 2, 4, 1, 255),
+    Edge::new(105, 70, 72, 54, 255), Edge::new(108, 1, 65, 65535, 10), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+    Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 128] = [
-    65, 11, 30, 65493, 65494, 0, 0, 43, 65532, 37, 0, 0, 65495, 65510, 91, 37, 8, 65529, 63, 65475, 92, 20, 65503, 4,
-    24, 1, 65486, 9, 59, 65521, 65490, 8, 6, 33, 65515, 0, 65469, 0, 0, 60, 73, 13, 0, 65532, 34, 0, 0, 15, 4, 0, 89,
-    37, 65470, 5, 30, 65527, 33, 0, 109, 69, 18, 0, 0, 0, 0, 0, 0, 23, 0, 129, 89, 0, 65535, 14, 65519, 2, 50, 15, 0,
-    32, 0, 0, 5, 0, 0, 65530, 0, 0, 0, 0, 65535, 31, 65525, 65522, 8, 0, 0, 100, 24, 117, 35, 130, 65518, 82, 0, 0, 0,
-    65496, 67, 0, 34, 65531, 80, 40, 130, 50, 93, 33, 50, 65, 55, 65515, 74, 44, 70, 50, 9, 148,
+    53, 1, 65511, 65508, 65464, 65491, 6, 65510, 65485, 0, 65532, 65509, 65531, 0, 64, 65492, 58, 8, 34, 65498, 0, 32,
+    0, 0, 76, 0, 65505, 32, 8, 36, 0, 65499, 0, 0, 65503, 83, 65517, 79, 65484, 65492, 82, 65513, 65531, 0, 17, 0, 0,
+    16, 65477, 0, 0, 65531, 52, 10, 3, 0, 65520, 51, 19, 16, 0, 0, 65499, 56, 65533, 0, 0, 19, 0, 4, 0, 0, 65533,
+    65511, 0, 65511, 0, 0, 28, 0, 65535, 65510, 46, 65523, 65489, 8, 65512, 110, 65522, 70, 50, 0, 14, 0, 65529, 107,
+    0, 97, 16, 15, 45, 114, 19, 0, 0, 43, 0, 96, 9, 0, 71, 65533, 0, 0, 65495, 0, 118, 0, 60, 9, 118, 28, 0, 0, 65523,
+    40, 0, 29,
 ];
 static WORDED_ROWS: [Rule; 104] = [
-    Rule::new(1, 0, 0, 1, 65535), Rule::new(77, 0, 13, 1, 65535), Rule::new(79, 0, 37, 1, 65535),
-    Rule::new(2, 0, 60, 1, 65535), Rule::new(95, 0, 85, 1, 65535), Rule::new(3, 0, 101, 1, 65535),
-    Rule::new(4, 0, 133, 1, 65535), Rule::new(34, 0, 155, 1, 65535), Rule::new(45, 0, 179, 1, 65535),
-    Rule::new(5, 0, 202, 1, 65535), Rule::new(37, 0, 227, 1, 65535), Rule::new(36, 0, 257, 1, 65535),
-    Rule::new(35, 0, 283, 1, 65535), Rule::new(88, 0, 309, 1, 65535), Rule::new(6, 0, 335, 1, 65535),
-    Rule::new(101, 0, 355, 1, 65535), Rule::new(63, 0, 380, 1, 65535), Rule::new(7, 0, 407, 1, 65535),
-    Rule::new(55, 0, 437, 1, 65535), Rule::new(81, 0, 464, 1, 65535), Rule::new(8, 0, 492, 1, 65535),
-    Rule::new(9, 0, 507, 1, 65535), Rule::new(10, 0, 522, 1, 65535), Rule::new(11, 0, 542, 1, 65535),
-    Rule::new(104, 0, 564, 1, 65535), Rule::new(12, 0, 602, 1, 65535), Rule::new(13, 0, 632, 1, 65535),
-    Rule::new(86, 0, 661, 1, 65535), Rule::new(102, 0, 688, 1, 65535), Rule::new(87, 0, 733, 1, 65535),
-    Rule::new(14, 0, 760, 1, 65535), Rule::new(65, 0, 784, 1, 65535), Rule::new(70, 0, 817, 1, 65535),
-    Rule::new(54, 0, 840, 1, 65535), Rule::new(47, 0, 868, 1, 65535), Rule::new(15, 0, 893, 1, 65535),
-    Rule::new(16, 0, 918, 1, 65535), Rule::new(74, 0, 941, 1, 65535), Rule::new(94, 0, 967, 1, 65535),
-    Rule::new(17, 0, 994, 1, 65535), Rule::new(48, 0, 1017, 1, 65535), Rule::new(49, 0, 1051, 1, 65535),
-    Rule::new(99, 0, 1080, 1, 65535), Rule::new(83, 0, 1108, 1, 65535), Rule::new(18, 0, 1139, 1, 65535),
-    Rule::new(46, 0, 1166, 1, 65535), Rule::new(66, 0, 1188, 1, 65535), Rule::new(69, 0, 1217, 1, 65535),
-    Rule::new(53, 0, 1243, 1, 65535), Rule::new(19, 0, 1273, 1, 65535), Rule::new(72, 0, 1293, 1, 65535),
-    Rule::new(42, 0, 1321, 1, 65535), Rule::new(71, 0, 1340, 1, 65535), Rule::new(85, 0, 1374, 1, 65535),
-    Rule::new(84, 0, 1405, 1, 65535), Rule::new(75, 0, 1440, 1, 65535), Rule::new(50, 0, 1468, 1, 65535),
-    Rule::new(20, 0, 1497, 1, 65535), Rule::new(21, 0, 1528, 1, 65535), Rule::new(41, 0, 1562, 1, 65535),
-    Rule::new(32, 0, 1582, 1, 65535), Rule::new(51, 0, 1599, 1, 65535), Rule::new(93, 0, 1627, 1, 65535),
-    Rule::new(96, 0, 1658, 1, 65535), Rule::new(59, 0, 1688, 1, 65535), Rule::new(60, 0, 1726, 1, 65535),
-    Rule::new(43, 0, 1753, 1, 65535), Rule::new(58, 0, 1782, 1, 65535), Rule::new(62, 0, 1813, 1, 65535),
-    Rule::new(73, 0, 1841, 1, 65535), Rule::new(67, 0, 1873, 1, 65535), Rule::new(92, 0, 1900, 1, 65535),
-    Rule::new(44, 0, 1926, 1, 65535), Rule::new(22, 0, 1950, 1, 65535), Rule::new(23, 0, 1982, 1, 65535),
-    Rule::new(82, 0, 2005, 1, 65535), Rule::new(24, 0, 2038, 1, 65535), Rule::new(97, 0, 2057, 1, 65535),
-    Rule::new(25, 0, 2081, 1, 65535), Rule::new(40, 0, 2103, 1, 65535), Rule::new(78, 0, 2127, 1, 65535),
-    Rule::new(61, 0, 2153, 1, 65535), Rule::new(26, 0, 2176, 1, 65535), Rule::new(89, 0, 2202, 1, 65535),
-    Rule::new(90, 0, 2226, 1, 65535), Rule::new(91, 0, 2257, 1, 65535), Rule::new(27, 0, 2284, 1, 65535),
-    Rule::new(103, 0, 2307, 1, 65535), Rule::new(57, 0, 2336, 1, 65535), Rule::new(39, 0, 2353, 1, 65535),
-    Rule::new(38, 0, 2380, 1, 65535), Rule::new(68, 0, 2403, 1, 65535), Rule::new(28, 0, 2432, 1, 65535),
-    Rule::new(56, 0, 2466, 1, 65535), Rule::new(80, 0, 2483, 1, 65535), Rule::new(76, 0, 2507, 1, 65535),
-    Rule::new(100, 0, 2534, 1, 65535), Rule::new(29, 0, 2559, 1, 65535), Rule::new(98, 0, 2584, 1, 65535),
-    Rule::new(31, 0, 2610, 1, 65535), Rule::new(52, 0, 2633, 1, 65535), Rule::new(64, 0, 2663, 1, 65535),
-    Rule::new(33, 0, 2688, 1, 65535), Rule::new(30, 0, 2716, 1, 65535),
+    Rule::new(90, 0, 0, 1, 65535), Rule::new(93, 0, 31, 1, 65535), Rule::new(41, 0, 62, 1, 65535),
+    Rule::new(29, 0, 82, 1, 65535), Rule::new(91, 0, 107, 1, 65535), Rule::new(3, 0, 134, 1, 65535),
+    Rule::new(87, 0, 166, 1, 65535), Rule::new(51, 0, 193, 1, 65535), Rule::new(14, 0, 221, 1, 65535),
+    Rule::new(86, 0, 245, 1, 65535), Rule::new(80, 0, 272, 1, 65535), Rule::new(103, 0, 296, 1, 65535),
+    Rule::new(92, 0, 325, 1, 65535), Rule::new(12, 0, 351, 1, 65535), Rule::new(70, 0, 381, 1, 65535),
+    Rule::new(102, 0, 404, 1, 65535), Rule::new(104, 0, 449, 1, 65535), Rule::new(54, 0, 487, 1, 65535),
+    Rule::new(8, 0, 515, 1, 65535), Rule::new(9, 0, 530, 1, 65535), Rule::new(65, 0, 545, 1, 65535),
+    Rule::new(47, 0, 578, 1, 65535), Rule::new(96, 0, 603, 1, 65535), Rule::new(62, 0, 633, 1, 65535),
+    Rule::new(37, 0, 661, 1, 65535), Rule::new(36, 0, 691, 1, 65535), Rule::new(35, 0, 717, 1, 65535),
+    Rule::new(6, 0, 743, 1, 65535), Rule::new(55, 0, 763, 1, 65535), Rule::new(56, 0, 790, 1, 65535),
+    Rule::new(43, 0, 807, 1, 65535), Rule::new(28, 0, 836, 1, 65535), Rule::new(97, 0, 870, 1, 65535),
+    Rule::new(50, 0, 894, 1, 65535), Rule::new(22, 0, 923, 1, 65535), Rule::new(57, 0, 955, 1, 65535),
+    Rule::new(21, 0, 972, 1, 65535), Rule::new(26, 0, 1006, 1, 65535), Rule::new(32, 0, 1032, 1, 65535),
+    Rule::new(13, 0, 1049, 1, 65535), Rule::new(59, 0, 1078, 1, 65535), Rule::new(60, 0, 1116, 1, 65535),
+    Rule::new(42, 0, 1143, 1, 65535), Rule::new(72, 0, 1162, 1, 65535), Rule::new(25, 0, 1190, 1, 65535),
+    Rule::new(77, 0, 1212, 1, 65535), Rule::new(4, 0, 1236, 1, 65535), Rule::new(81, 0, 1258, 1, 65535),
+    Rule::new(19, 0, 1286, 1, 65535), Rule::new(85, 0, 1306, 1, 65535), Rule::new(84, 0, 1337, 1, 65535),
+    Rule::new(82, 0, 1372, 1, 65535), Rule::new(24, 0, 1405, 1, 65535), Rule::new(34, 0, 1424, 1, 65535),
+    Rule::new(15, 0, 1448, 1, 65535), Rule::new(88, 0, 1473, 1, 65535), Rule::new(11, 0, 1499, 1, 65535),
+    Rule::new(16, 0, 1521, 1, 65535), Rule::new(75, 0, 1544, 1, 65535), Rule::new(40, 0, 1572, 1, 65535),
+    Rule::new(44, 0, 1596, 1, 65535), Rule::new(58, 0, 1620, 1, 65535), Rule::new(73, 0, 1651, 1, 65535),
+    Rule::new(67, 0, 1683, 1, 65535), Rule::new(89, 0, 1710, 1, 65535), Rule::new(1, 0, 1734, 1, 65535),
+    Rule::new(74, 0, 1747, 1, 65535), Rule::new(94, 0, 1773, 1, 65535), Rule::new(76, 0, 1800, 1, 65535),
+    Rule::new(33, 0, 1827, 1, 65535), Rule::new(48, 0, 1855, 1, 65535), Rule::new(71, 0, 1889, 1, 65535),
+    Rule::new(20, 0, 1923, 1, 65535), Rule::new(10, 0, 1954, 1, 65535), Rule::new(49, 0, 1974, 1, 65535),
+    Rule::new(45, 0, 2003, 1, 65535), Rule::new(17, 0, 2026, 1, 65535), Rule::new(39, 0, 2049, 1, 65535),
+    Rule::new(83, 0, 2076, 1, 65535), Rule::new(98, 0, 2107, 1, 65535), Rule::new(100, 0, 2133, 1, 65535),
+    Rule::new(5, 0, 2158, 1, 65535), Rule::new(99, 0, 2183, 1, 65535), Rule::new(31, 0, 2211, 1, 65535),
+    Rule::new(18, 0, 2234, 1, 65535), Rule::new(68, 0, 2261, 1, 65535), Rule::new(46, 0, 2290, 1, 65535),
+    Rule::new(52, 0, 2312, 1, 65535), Rule::new(27, 0, 2342, 1, 65535), Rule::new(101, 0, 2365, 1, 65535),
+    Rule::new(69, 0, 2390, 1, 65535), Rule::new(7, 0, 2416, 1, 65535), Rule::new(66, 0, 2446, 1, 65535),
+    Rule::new(23, 0, 2475, 1, 65535), Rule::new(63, 0, 2498, 1, 65535), Rule::new(38, 0, 2525, 1, 65535),
+    Rule::new(53, 0, 2548, 1, 65535), Rule::new(64, 0, 2578, 1, 65535), Rule::new(2, 0, 2603, 1, 65535),
+    Rule::new(95, 0, 2628, 1, 65535), Rule::new(30, 0, 2644, 1, 65535), Rule::new(78, 0, 2660, 1, 65535),
+    Rule::new(61, 0, 2686, 1, 65535), Rule::new(79, 0, 2709, 1, 65535),
 ];
 static WORDINGS: [u8; 2732] = *b"\
-\x0cApiException\
-\x17AuthenticationException\
-\x16AuthorizationException\
-\x18BufferExhaustedException\
-\x0fConfigException\
+\x1eServerTagAlreadyExistException\
+\x1eNoRebalanceInProgressException\
+\x13LogStorageException\
+\x18TraversableOnceException\
+\x1aServerTagNotExistException\
 \x1fCoordinatorEpochFencedException\
-\x15CorruptIndexException\
-\x17CorruptMessageException\
-\x16CorruptRecordException\
-\x18CorruptSnapshotException\
+\x1aInvalidAlterTableException\
+\x1bNonPrimaryKeyTableException\
+\x17InvalidBucketsException\
+\x1aIneligibleReplicaException\
+\x17TooManyBucketsException\
+\x1cStorageBackpressureException\
+\x19RebalanceFailureException\
+\x1dIllegalConfigurationException\
+\x16InvalidConfigException\
+\x2cInsufficientKvLeaderReplicaCapacityException\
+\x25HistoricalPartitionThrottledException\
+\x1bInvalidCoordinatorException\
+\x0eFetchException\
+\x0eFlussException\
+\x20InvalidColumnProjectionException\
+\x18InvalidDatabaseException\
+\x1dNotCoordinatorLeaderException\
+\x1bOutOfOrderSequenceException\
 \x1dDatabaseAlreadyExistException\
 \x19DatabaseNotEmptyException\
 \x19DatabaseNotExistException\
-\x19DeletionDisabledException\
 \x13DisconnectException\
-\x18DiskWriteLockedException\
-\x1aDuplicateSequenceException\
-\x1dEndpointNotAvailableException\
 \x1aFencedLeaderEpochException\
-\x1bFencedTieringEpochException\
-\x0eFetchException\
-\x0eFlussException\
-\x13FlussParseException\
-\x15FlussRuntimeException\
-\x25HistoricalPartitionThrottledException\
-\x1dIllegalConfigurationException\
-\x1cIndexOffsetOverflowException\
-\x1aIneligibleReplicaException\
-\x2cInsufficientKvLeaderReplicaCapacityException\
-\x1aInvalidAlterTableException\
-\x17InvalidBucketsException\
-\x20InvalidColumnProjectionException\
-\x16InvalidConfigException\
-\x1bInvalidCoordinatorException\
-\x18InvalidDatabaseException\
-\x18InvalidMetadataException\
-\x16InvalidOffsetException\
-\x19InvalidPartitionException\
-\x1aInvalidProducerIdException\
-\x16InvalidRecordException\
-\x21InvalidReplicationFactorException\
-\x1cInvalidRequiredAcksException\
-\x1bInvalidScanRequestException\
-\x1eInvalidServerRackInfoException\
-\x1aInvalidServerTypeException\
-\x15InvalidTableException\
-\x1cInvalidTargetColumnException\
-\x19InvalidTimestampException\
-\x1dInvalidUpdateVersionException\
-\x13KvBuildingException\
-\x1bKvSnapshotNotExistException\
-\x12KvStorageException\
-\x21LakeStorageNotConfiguredException\
-\x1eLakeTableAlreadyExistException\
-\x22LakeTableSnapshotNotExistException\
-\x1bLeaderNotAvailableException\
+\x10TimeoutException\
+\x1cNotLeaderOrFollowerException\
+\x21TabletServerNotAvailableException\
+\x17ScannerExpiredException\
 \x1cLogOffsetOutOfRangeException\
-\x1eLogRecordAppendFailedException\
+\x1fRemoteResourceNotFoundException\
+\x10StorageException\
 \x21LogSegmentOffsetOverflowException\
-\x13LogStorageException\
+\x19SequenceOverflowException\
 \x10NetworkException\
-\x1bNonPrimaryKeyTableException\
-\x1eNoRebalanceInProgressException\
-\x1dNotCoordinatorLeaderException\
+\x1cIndexOffsetOverflowException\
 \x25NotEnoughReplicasAfterAppendException\
 \x1aNotEnoughReplicasException\
-\x1cNotLeaderOrFollowerException\
-\x1eOperationNotAttemptedException\
-\x1bOutOfOrderSequenceException\
-\x1fPartitionAlreadyExistsException\
-\x1aPartitionNotExistException\
-\x19RebalanceFailureException\
-\x17RecordTooLargeException\
-\x1fRemoteResourceNotFoundException\
-\x16RemoteStorageException\
+\x12KvStorageException\
+\x1bKvSnapshotNotExistException\
+\x15SchemaChangeException\
+\x17AuthenticationException\
+\x15CorruptIndexException\
+\x1bFencedTieringEpochException\
+\x13KvBuildingException\
+\x1eLakeTableAlreadyExistException\
+\x22LakeTableSnapshotNotExistException\
 \x20RetriableAuthenticationException\
 \x12RetriableException\
-\x17ScannerExpiredException\
-\x15SchemaChangeException\
+\x17CorruptMessageException\
+\x18InvalidMetadataException\
+\x19DeletionDisabledException\
+\x15FlussRuntimeException\
+\x16InvalidOffsetException\
+\x1bLeaderNotAvailableException\
 \x17SchemaNotExistException\
+\x17RecordTooLargeException\
+\x1eOperationNotAttemptedException\
+\x1fPartitionAlreadyExistsException\
+\x1aPartitionNotExistException\
+\x17ServerNotExistException\
+\x0cApiException\
+\x19InvalidPartitionException\
+\x1aInvalidProducerIdException\
+\x1aTooManyPartitionsException\
+\x1bUnsupportedVersionException\
+\x21InvalidReplicationFactorException\
+\x21LakeStorageNotConfiguredException\
+\x1eLogRecordAppendFailedException\
+\x13FlussParseException\
+\x1cInvalidRequiredAcksException\
+\x16CorruptRecordException\
+\x16InvalidRecordException\
+\x1aTableAlreadyExistException\
+\x1eInvalidServerRackInfoException\
+\x19UnknownScannerIdException\
+\x18TooManyScannersException\
+\x18CorruptSnapshotException\
+\x1bInvalidScanRequestException\
+\x16UnknownServerException\
+\x1aInvalidServerTypeException\
+\x1cTableNotPartitionedException\
+\x15InvalidTableException\
+\x1dUnknownTableOrBucketException\
+\x16StaleMetadataException\
+\x18DiskWriteLockedException\
+\x19InvalidTimestampException\
+\x1dEndpointNotAvailableException\
+\x1cInvalidTargetColumnException\
+\x16RemoteStorageException\
+\x1aDuplicateSequenceException\
+\x16TableNotExistException\
+\x1dInvalidUpdateVersionException\
+\x18UnknownWriterIdException\
+\x18BufferExhaustedException\
+\x0fConfigException\
+\x0fWakeupException\
 \x19SecurityDisabledException\
 \x16SecurityTokenException\
-\x19SequenceOverflowException\
-\x17ServerNotExistException\
-\x1eServerTagAlreadyExistException\
-\x1aServerTagNotExistException\
-\x16StaleMetadataException\
-\x1cStorageBackpressureException\
-\x10StorageException\
-\x1aTableAlreadyExistException\
-\x16TableNotExistException\
-\x1cTableNotPartitionedException\
-\x21TabletServerNotAvailableException\
-\x10TimeoutException\
-\x17TooManyBucketsException\
-\x1aTooManyPartitionsException\
-\x18TooManyScannersException\
-\x18TraversableOnceException\
-\x19UnknownScannerIdException\
-\x16UnknownServerException\
-\x1dUnknownTableOrBucketException\
-\x18UnknownWriterIdException\
-\x1bUnsupportedVersionException\
-\x0fWakeupException\
+\x16AuthorizationException\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 57, homes: 127, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 127, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 104] = [

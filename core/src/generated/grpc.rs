@@ -110,45 +110,44 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 24] = [
-    Edge::new(114, 15, 17, 65535, 8), Edge::new(116, 1, 21, 12, 255), Edge::new(116, 7, 12, 6, 255),
-    Edge::new(101, 14, 15, 65535, 2), Edge::new(97, 9, 10, 4, 255), Edge::new(114, 2, 3, 0, 255),
-    Edge::new(115, 2, 4, 1, 255), Edge::new(8, 0, 1, 65535, 0), Edge::new(114, 7, 9, 65535, 23),
-    Edge::new(103, 1, 5, 65535, 4), Edge::new(114, 17, 18, 9, 255), Edge::new(114, 1, 13, 7, 255),
-    Edge::new(99, 1, 2, 65535, 8), Edge::new(108, 9, 11, 5, 255), Edge::new(116, 14, 20, 11, 255),
-    Edge::new(32, 5, 6, 2, 255), Edge::new(110, 15, 16, 8, 255), Edge::new(58, 5, 7, 65535, 6),
-    Edge::new(115, 17, 19, 10, 255), Edge::new(115, 1, 14, 65535, 1), Edge::new(11, 0, 22, 13, 255),
-    Edge::new(109, 7, 8, 3, 255), Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 21] = [
+    Edge::new(116, 9, 11, 6, 255), Edge::new(115, 2, 4, 1, 255), Edge::new(101, 1, 6, 65535, 0),
+    Edge::new(115, 1, 17, 11, 255), Edge::new(115, 6, 8, 4, 255), Edge::new(108, 1, 9, 65535, 0),
+    Edge::new(99, 14, 15, 9, 255), Edge::new(114, 1, 14, 65535, 0), Edge::new(11, 0, 19, 13, 255),
+    Edge::new(103, 9, 10, 5, 255), Edge::new(99, 6, 7, 3, 255), Edge::new(110, 1, 12, 7, 255),
+    Edge::new(32, 1, 2, 65535, 0), Edge::new(97, 1, 5, 2, 255), Edge::new(120, 1, 18, 12, 255),
+    Edge::new(111, 1, 13, 8, 255), Edge::new(115, 14, 16, 10, 255), Edge::new(8, 0, 1, 65535, 23),
+    Edge::new(114, 2, 3, 0, 255), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 16] = [
-    0, 65528, 2, 65535, 7, 2, 65534, 1, 9, 10, 11, 0, 12, 7, 65531, 65532,
+    7, 4, 65535, 1, 0, 6, 65534, 1, 65534, 0, 6, 65535, 2, 5, 14, 11,
 ];
 static WORDED_ROWS: [Rule; 14] = [
-    Rule::new(8, 16, 0, 2, 65535), Rule::new(8, 16, 42, 2, 65535), Rule::new(8, 17, 80, 3, 65535),
-    Rule::new(8, 16, 119, 2, 65535), Rule::new(8, 16, 170, 2, 65535), Rule::new(8, 16, 230, 2, 65535),
-    Rule::new(8, 16, 270, 2, 65535), Rule::new(8, 16, 316, 2, 65535), Rule::new(8, 16, 350, 2, 65535),
-    Rule::new(8, 16, 380, 2, 65535), Rule::new(8, 16, 422, 2, 65535), Rule::new(8, 16, 460, 2, 65535),
-    Rule::new(8, 16, 518, 2, 65535), Rule::new(11, 16, 558, 3, 65535),
+    Rule::new(8, 16, 0, 2, 65535), Rule::new(8, 16, 34, 2, 65535), Rule::new(8, 16, 92, 2, 65535),
+    Rule::new(8, 16, 152, 2, 65535), Rule::new(8, 16, 194, 2, 65535), Rule::new(8, 16, 236, 2, 65535),
+    Rule::new(8, 16, 276, 2, 65535), Rule::new(8, 16, 316, 2, 65535), Rule::new(8, 16, 346, 2, 65535),
+    Rule::new(8, 16, 397, 2, 65535), Rule::new(8, 16, 435, 2, 65535), Rule::new(8, 16, 473, 2, 65535),
+    Rule::new(8, 17, 519, 3, 65535), Rule::new(11, 16, 558, 3, 65535),
 ];
 static WORDINGS: [u8; 636] = *b"\
-\x28CLIENT: received message larger than max\x00\
-\x24CLIENT: sent message larger than max\x00\
-\x22gRPC message exceeds maximum size \x02: \x00\
-\x31grpc: message after decompression larger than max\x00\
-\x3agrpc: received message after decompression larger than max\x00\
-\x26grpc: received message larger than max\x00\
-\x2cgrpc: trying to send message larger than max\x00\
 \x20received message larger than max\x00\
-\x1csent message larger than max\x00\
-\x28SERVER: received message larger than max\x00\
-\x24SERVER: sent message larger than max\x00\
 \x38Stream removed (CLIENT: received message larger than max\x00\
+\x3agrpc: received message after decompression larger than max\x00\
+\x28CLIENT: received message larger than max\x00\
+\x28SERVER: received message larger than max\x00\
+\x26grpc: received message larger than max\x00\
 \x26trying to send message larger than max\x00\
+\x1csent message larger than max\x00\
+\x31grpc: message after decompression larger than max\x00\
+\x24CLIENT: sent message larger than max\x00\
+\x24SERVER: sent message larger than max\x00\
+\x2cgrpc: trying to send message larger than max\x00\
+\x22gRPC message exceeds maximum size \x02: \x00\
 \x2fError, decoded message length too large: found \x16 bytes, the limit is: \x06 bytes\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x5ecb31e4ccd2721d, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 20] = [

@@ -558,64 +558,62 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 55] = [
-    Edge::new(100, 6, 9, 65535, 1), Edge::new(97, 19, 20, 65535, 6), Edge::new(10049, 0, 30, 65535, 0),
-    Edge::new(101, 30, 31, 22, 255), Edge::new(110, 24, 27, 19, 255), Edge::new(101, 44, 50, 35, 255),
-    Edge::new(10110, 0, 51, 36, 255), Edge::new(101, 6, 12, 8, 255), Edge::new(109, 6, 15, 11, 255),
-    Edge::new(112, 24, 28, 20, 255), Edge::new(115, 2, 4, 1, 255), Edge::new(10057, 0, 36, 65535, 0),
-    Edge::new(109, 42, 44, 65535, 1), Edge::new(114, 2, 3, 0, 255), Edge::new(97, 44, 45, 65535, 8),
-    Edge::new(114, 6, 16, 12, 255), Edge::new(10077, 0, 42, 65535, 0), Edge::new(105, 9, 11, 7, 255),
-    Edge::new(112, 1, 5, 3, 255), Edge::new(10051, 0, 33, 65535, 0), Edge::new(109, 36, 38, 27, 255),
-    Edge::new(10041, 0, 24, 65535, 6), Edge::new(111, 19, 23, 16, 255), Edge::new(104, 6, 14, 10, 255),
-    Edge::new(115, 6, 17, 65535, 1), Edge::new(10111, 0, 52, 37, 255), Edge::new(99, 6, 8, 5, 255),
-    Edge::new(97, 33, 34, 24, 255), Edge::new(100, 36, 37, 26, 255), Edge::new(116, 20, 22, 15, 255),
-    Edge::new(115, 36, 40, 29, 255), Edge::new(109, 45, 47, 65535, 17), Edge::new(101, 9, 10, 6, 255),
-    Edge::new(109, 24, 26, 18, 255), Edge::new(115, 20, 21, 14, 255), Edge::new(97, 6, 7, 4, 255),
-    Edge::new(115, 30, 32, 23, 255), Edge::new(111, 17, 18, 13, 255), Edge::new(10069, 0, 41, 30, 255),
-    Edge::new(112, 47, 49, 34, 255), Edge::new(115, 24, 29, 21, 255), Edge::new(99, 24, 25, 17, 255),
-    Edge::new(10005, 0, 1, 65535, 0), Edge::new(98, 45, 46, 32, 255), Edge::new(110, 1, 2, 65535, 3),
-    Edge::new(102, 6, 13, 9, 255), Edge::new(10012, 0, 6, 65535, 0), Edge::new(116, 17, 19, 65535, 2),
-    Edge::new(115, 33, 35, 25, 255), Edge::new(101, 42, 43, 31, 255), Edge::new(110, 36, 39, 28, 255),
-    Edge::new(101, 47, 48, 33, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 50] = [
+    Edge::new(115, 27, 29, 23, 255), Edge::new(109, 39, 42, 65535, 17), Edge::new(115, 18, 20, 16, 255),
+    Edge::new(110, 33, 36, 28, 255), Edge::new(10041, 0, 21, 65535, 6), Edge::new(99, 21, 22, 17, 255),
+    Edge::new(110, 21, 24, 19, 255), Edge::new(10049, 0, 27, 65535, 0), Edge::new(105, 5, 12, 9, 255),
+    Edge::new(100, 6, 7, 4, 255), Edge::new(112, 42, 44, 34, 255), Edge::new(108, 5, 13, 10, 255),
+    Edge::new(112, 21, 25, 20, 255), Edge::new(101, 42, 43, 33, 255), Edge::new(32, 5, 6, 65535, 0),
+    Edge::new(100, 33, 34, 26, 255), Edge::new(98, 5, 9, 6, 255), Edge::new(10069, 0, 38, 30, 255),
+    Edge::new(10077, 0, 39, 65535, 8), Edge::new(115, 1, 4, 3, 255), Edge::new(10057, 0, 33, 65535, 0),
+    Edge::new(111, 5, 15, 12, 255), Edge::new(101, 5, 11, 8, 255), Edge::new(114, 1, 3, 2, 255),
+    Edge::new(114, 6, 8, 5, 255), Edge::new(10012, 0, 5, 65535, 6), Edge::new(10111, 0, 47, 37, 255),
+    Edge::new(116, 5, 18, 65535, 0), Edge::new(99, 18, 19, 15, 255), Edge::new(115, 21, 26, 21, 255),
+    Edge::new(10110, 0, 46, 36, 255), Edge::new(101, 27, 28, 22, 255), Edge::new(115, 5, 17, 14, 255),
+    Edge::new(99, 5, 10, 7, 255), Edge::new(114, 5, 16, 13, 255), Edge::new(115, 30, 32, 25, 255),
+    Edge::new(101, 39, 41, 32, 255), Edge::new(116, 39, 45, 35, 255), Edge::new(109, 33, 35, 27, 255),
+    Edge::new(10005, 0, 1, 65535, 3), Edge::new(102, 1, 2, 1, 255), Edge::new(97, 30, 31, 24, 255),
+    Edge::new(10051, 0, 30, 65535, 0), Edge::new(115, 33, 37, 29, 255), Edge::new(98, 39, 40, 31, 255),
+    Edge::new(110, 5, 14, 11, 255), Edge::new(109, 21, 23, 18, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    0, 65527, 65532, 65522, 65535, 0, 9, 4, 0, 8, 0, 15, 18, 0, 0, 0, 65530, 65528, 4, 24, 9, 4, 0, 0, 0, 24, 12, 29,
-    0, 0, 20, 65535, 37, 11, 65534, 22, 0, 0, 0, 0, 14, 0, 0, 28, 35, 0, 20, 31, 0, 0, 25, 19, 10, 0, 0, 33, 21, 1,
-    65526, 28, 26, 33, 0, 0,
+    0, 0, 0, 65531, 4, 0, 65528, 65534, 0, 9, 0, 0, 25, 14, 65535, 0, 3, 16, 0, 0, 1, 0, 0, 15, 0, 0, 0, 0, 6, 0, 19,
+    1, 26, 65526, 0, 0, 0, 17, 5, 0, 0, 28, 0, 0, 32, 0, 0, 0, 17, 11, 0, 65534, 33, 1, 5, 0, 16, 43, 0, 65528, 0, 28,
+    16, 0,
 ];
 static WORDED_ROWS: [Rule; 38] = [
-    Rule::new(10005, 1, 0, 1, 65535), Rule::new(10005, 4, 30, 2, 65535), Rule::new(10005, 3, 77, 2, 65535),
-    Rule::new(10005, 2, 106, 2, 2), Rule::new(10012, 1, 143, 1, 65535), Rule::new(10012, 2, 173, 3, 65535),
-    Rule::new(10012, 1, 210, 1, 65535), Rule::new(10012, 1, 244, 1, 65535), Rule::new(10012, 3, 270, 1, 65535),
-    Rule::new(10012, 1, 304, 1, 65535), Rule::new(10012, 1, 336, 1, 65535), Rule::new(10012, 1, 367, 1, 65535),
-    Rule::new(10012, 1, 398, 1, 65535), Rule::new(10012, 1, 431, 1, 65535), Rule::new(10012, 1, 459, 1, 65535),
-    Rule::new(10012, 1, 493, 1, 65535), Rule::new(10012, 1, 523, 1, 65535), Rule::new(10041, 4, 555, 1, 65535),
+    Rule::new(10005, 3, 0, 2, 65535), Rule::new(10005, 2, 29, 2, 0), Rule::new(10005, 1, 66, 1, 65535),
+    Rule::new(10005, 4, 96, 2, 65535), Rule::new(10012, 1, 143, 1, 65535), Rule::new(10012, 1, 169, 1, 65535),
+    Rule::new(10012, 1, 202, 1, 65535), Rule::new(10012, 3, 233, 1, 65535), Rule::new(10012, 1, 267, 1, 65535),
+    Rule::new(10012, 1, 299, 1, 65535), Rule::new(10012, 1, 330, 1, 65535), Rule::new(10012, 1, 360, 1, 65535),
+    Rule::new(10012, 1, 388, 1, 65535), Rule::new(10012, 1, 420, 1, 65535), Rule::new(10012, 1, 454, 1, 65535),
+    Rule::new(10012, 2, 488, 3, 65535), Rule::new(10012, 1, 525, 1, 65535), Rule::new(10041, 4, 555, 1, 65535),
     Rule::new(10041, 2, 589, 1, 65535), Rule::new(10041, 1, 625, 1, 65535), Rule::new(10041, 3, 642, 1, 65535),
     Rule::new(10041, 5, 663, 1, 65535), Rule::new(10049, 2, 720, 1, 65535), Rule::new(10049, 1, 752, 1, 65535),
     Rule::new(10051, 1, 793, 1, 65535), Rule::new(10051, 2, 838, 1, 65535), Rule::new(10057, 4, 852, 1, 65535),
     Rule::new(10057, 1, 868, 1, 65535), Rule::new(10057, 3, 897, 1, 65535), Rule::new(10057, 2, 914, 1, 65535),
-    Rule::new(10069, 1, 931, 2, 65535), Rule::new(10077, 5, 970, 2, 65535), Rule::new(10077, 2, 1001, 1, 65535),
+    Rule::new(10069, 1, 931, 2, 65535), Rule::new(10077, 2, 970, 1, 65535), Rule::new(10077, 5, 993, 2, 65535),
     Rule::new(10077, 1, 1024, 1, 65535), Rule::new(10077, 3, 1050, 1, 65535), Rule::new(10077, 4, 1088, 1, 65535),
     Rule::new(10110, 1, 1106, 1, 65535), Rule::new(10111, 1, 1133, 1, 65535),
 ];
 static WORDINGS: [u8; 1154] = *b"\
-\x1dno replacement peer connected\
-\x2dno suitable peers for placement, peer offline\x00\
 \x11preferred server \x0a not known\
 \x11preferred server \x12 is already leader\
-\x1dack policy can not be updated\
-\x0fcan not update \x0d consumer to \x06 based\
-\x21deliver policy can not be updated\
+\x1dno replacement peer connected\
+\x2dno suitable peers for placement, peer offline\x00\
 \x19direct can not be updated\
-\x21error creating store for consumer\
-\x1fflow control can not be updated\
-\x1eheart beats can not be updated\
-\x1emax waiting can not be updated\
 \x20replay policy can not be updated\
-\x1bsourcing can not be updated\
-\x21start sequence can not be updated\
-\x1dstart time can not be updated\
+\x1eheart beats can not be updated\
+\x21error creating store for consumer\
 \x1fstorage type can not be updated\
+\x1emax waiting can not be updated\
+\x1dack policy can not be updated\
+\x1bsourcing can not be updated\
+\x1fflow control can not be updated\
+\x21deliver policy can not be updated\
+\x21start sequence can not be updated\
+\x0fcan not update \x0d consumer to \x06 based\
+\x1dstart time can not be updated\
 \x21raft: cannot remove the last peer\
 \x23raft: membership change in progress\
 \x10raft: not leader\
@@ -630,8 +628,8 @@ static WORDINGS: [u8; 1154] = *b"\
 \x10no message found\
 \x10stream store EOF\
 \x25change to limits violates consumers: \x00\
-\x1dError creating msg block file\x00\
 \x16maximum bytes exceeded\
+\x1dError creating msg block file\x00\
 \x19maximum messages exceeded\
 \x25maximum messages per subject exceeded\
 \x11message too large\

@@ -140,110 +140,108 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 74] = [
-    Edge::new(117, 42, 50, 34, 255), Edge::new(99, 43, 44, 65535, 8), Edge::new(100, 12, 14, 7, 255),
-    Edge::new(0, 0, 1, 65535, 0), Edge::new(105, 64, 65, 44, 255), Edge::new(114, 36, 38, 25, 255),
-    Edge::new(100, 1, 16, 9, 255), Edge::new(105, 44, 46, 30, 255), Edge::new(101, 52, 54, 65535, 2),
-    Edge::new(121, 52, 60, 41, 255), Edge::new(107, 64, 66, 45, 255), Edge::new(115, 1, 52, 65535, 1),
-    Edge::new(109, 56, 59, 40, 255), Edge::new(113, 43, 47, 31, 255), Edge::new(122, 1, 68, 65535, 9),
-    Edge::new(111, 29, 31, 65535, 2), Edge::new(118, 19, 21, 65535, 7), Edge::new(111, 8, 10, 65535, 3),
-    Edge::new(119, 42, 51, 35, 255), Edge::new(99, 56, 57, 38, 255), Edge::new(99, 21, 23, 14, 255),
-    Edge::new(101, 24, 25, 15, 255), Edge::new(101, 29, 30, 19, 255), Edge::new(117, 2, 4, 1, 255),
-    Edge::new(97, 5, 6, 2, 255), Edge::new(117, 1, 64, 65535, 2), Edge::new(109, 1, 28, 18, 255),
-    Edge::new(102, 10, 11, 5, 255), Edge::new(100, 31, 34, 22, 255), Edge::new(101, 68, 69, 47, 255),
-    Edge::new(97, 8, 9, 4, 255), Edge::new(119, 31, 39, 26, 255), Edge::new(113, 54, 55, 37, 255),
-    Edge::new(108, 1, 27, 17, 255), Edge::new(102, 1, 18, 11, 255), Edge::new(115, 68, 70, 48, 255),
-    Edge::new(99, 12, 13, 6, 255), Edge::new(107, 1, 24, 65535, 5), Edge::new(98, 1, 5, 65535, 3),
-    Edge::new(110, 10, 12, 65535, 10), Edge::new(112, 2, 3, 0, 255), Edge::new(99, 31, 33, 21, 255),
-    Edge::new(116, 31, 36, 65535, 3), Edge::new(108, 12, 15, 8, 255), Edge::new(99, 1, 8, 65535, 1),
-    Edge::new(113, 1, 41, 28, 255), Edge::new(111, 42, 49, 33, 255), Edge::new(101, 36, 37, 24, 255),
-    Edge::new(104, 61, 62, 42, 255), Edge::new(105, 1, 19, 65535, 2), Edge::new(101, 56, 58, 39, 255),
-    Edge::new(97, 1, 2, 65535, 1), Edge::new(116, 19, 20, 12, 255), Edge::new(97, 52, 53, 36, 255),
-    Edge::new(116, 24, 26, 16, 255), Edge::new(97, 21, 22, 13, 255), Edge::new(97, 31, 32, 20, 255),
-    Edge::new(119, 1, 67, 46, 255), Edge::new(111, 1, 40, 27, 255), Edge::new(100, 44, 45, 29, 255),
-    Edge::new(105, 61, 63, 43, 255), Edge::new(110, 1, 29, 65535, 1), Edge::new(115, 54, 56, 65535, 7),
-    Edge::new(116, 43, 48, 32, 255), Edge::new(101, 1, 17, 10, 255), Edge::new(110, 31, 35, 23, 255),
-    Edge::new(114, 1, 42, 65535, 1), Edge::new(101, 42, 43, 65535, 2), Edge::new(118, 5, 7, 3, 255),
-    Edge::new(116, 1, 61, 65535, 1), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 68] = [
+    Edge::new(111, 1, 43, 65535, 7), Edge::new(107, 12, 14, 9, 255), Edge::new(110, 62, 63, 47, 255),
+    Edge::new(119, 1, 61, 46, 255), Edge::new(116, 55, 58, 43, 255), Edge::new(99, 28, 30, 21, 255),
+    Edge::new(114, 1, 48, 65535, 0), Edge::new(110, 12, 15, 10, 255), Edge::new(111, 55, 57, 42, 255),
+    Edge::new(109, 1, 36, 65535, 0), Edge::new(97, 2, 3, 0, 255), Edge::new(116, 1, 55, 65535, 0),
+    Edge::new(114, 36, 37, 26, 255), Edge::new(101, 17, 18, 12, 255), Edge::new(97, 28, 29, 20, 255),
+    Edge::new(122, 12, 17, 65535, 9), Edge::new(118, 1, 60, 45, 255), Edge::new(100, 39, 40, 28, 255),
+    Edge::new(109, 2, 4, 1, 255), Edge::new(110, 39, 41, 29, 255), Edge::new(117, 1, 59, 44, 255),
+    Edge::new(113, 12, 16, 11, 255), Edge::new(114, 6, 10, 6, 255), Edge::new(101, 12, 13, 8, 255),
+    Edge::new(110, 1, 39, 65535, 0), Edge::new(99, 32, 33, 23, 255), Edge::new(107, 55, 56, 41, 255),
+    Edge::new(99, 43, 44, 31, 255), Edge::new(97, 1, 2, 65535, 0), Edge::new(109, 43, 46, 33, 255),
+    Edge::new(101, 1, 12, 65535, 0), Edge::new(110, 32, 34, 24, 255), Edge::new(115, 36, 38, 27, 255),
+    Edge::new(0, 0, 1, 65535, 5), Edge::new(99, 24, 26, 18, 255), Edge::new(103, 1, 24, 65535, 0),
+    Edge::new(99, 6, 7, 3, 255), Edge::new(117, 32, 35, 25, 255), Edge::new(108, 1, 32, 65535, 0),
+    Edge::new(100, 1, 11, 7, 255), Edge::new(105, 1, 28, 65535, 7), Edge::new(119, 48, 53, 39, 255),
+    Edge::new(115, 39, 42, 30, 255), Edge::new(98, 24, 25, 17, 255), Edge::new(115, 17, 19, 13, 255),
+    Edge::new(98, 48, 50, 36, 255), Edge::new(101, 43, 45, 32, 255), Edge::new(102, 1, 20, 65535, 8),
+    Edge::new(120, 1, 62, 65535, 0), Edge::new(99, 1, 6, 65535, 10), Edge::new(102, 48, 51, 37, 255),
+    Edge::new(108, 20, 23, 16, 255), Edge::new(100, 20, 21, 14, 255), Edge::new(115, 62, 64, 48, 255),
+    Edge::new(110, 2, 5, 2, 255), Edge::new(112, 1, 47, 34, 255), Edge::new(108, 6, 9, 5, 255),
+    Edge::new(101, 28, 31, 22, 255), Edge::new(105, 48, 52, 38, 255), Edge::new(104, 1, 27, 19, 255),
+    Edge::new(100, 6, 8, 4, 255), Edge::new(97, 48, 49, 35, 255), Edge::new(105, 20, 22, 15, 255), Edge::EMPTY,
+    Edge::EMPTY, Edge::new(115, 1, 54, 40, 255), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    3, 65525, 65510, 0, 65533, 29, 65520, 32, 0, 65534, 0, 3, 65501, 65535, 10, 0, 65522, 27, 65532, 0, 13, 0, 23, 0,
-    65522, 10, 0, 2, 0, 65510, 52, 49, 25, 26, 0, 0, 33, 19, 0, 42, 11, 65533, 23, 0, 0, 0, 33, 16, 11, 0, 0, 22, 39,
-    0, 65528, 16, 65534, 12, 38, 46, 28, 0, 7, 65529,
+    33, 0, 65524, 0, 0, 0, 65533, 65518, 0, 65516, 65514, 0, 65513, 0, 65534, 16, 0, 0, 0, 29, 0, 0, 65534, 65517,
+    65516, 65534, 65535, 65531, 65534, 35, 15, 0, 65521, 65523, 65522, 0, 24, 0, 0, 0, 0, 0, 40, 32, 14, 65531, 65529,
+    27, 53, 11, 9, 65528, 4, 5, 0, 65529, 0, 11, 26, 0, 65495, 0, 24, 0,
 ];
 static WORDED_ROWS: [Rule; 49] = [
-    Rule::new(30, 0, 0, 1, 65535), Rule::new(40, 0, 9, 1, 65535), Rule::new(26, 0, 25, 1, 65535),
-    Rule::new(33, 0, 43, 1, 65535), Rule::new(3, 0, 59, 1, 65535), Rule::new(4, 0, 74, 1, 65535),
-    Rule::new(10, 0, 93, 1, 65535), Rule::new(6, 0, 115, 1, 65535), Rule::new(22, 0, 133, 1, 65535),
-    Rule::new(21, 0, 148, 1, 65535), Rule::new(43, 0, 166, 1, 65535), Rule::new(11, 0, 195, 1, 65535),
-    Rule::new(13, 0, 211, 1, 65535), Rule::new(39, 0, 228, 1, 65535), Rule::new(38, 0, 244, 1, 65535),
-    Rule::new(1, 0, 265, 1, 65535), Rule::new(14, 0, 280, 1, 65535), Rule::new(7, 0, 298, 1, 65535),
-    Rule::new(23, 0, 310, 1, 65535), Rule::new(28, 0, 327, 1, 65535), Rule::new(32, 0, 350, 1, 65535),
-    Rule::new(34, 0, 362, 1, 65535), Rule::new(35, 0, 391, 1, 65535), Rule::new(31, 0, 407, 1, 65535),
-    Rule::new(36, 0, 419, 1, 65535), Rule::new(42, 0, 433, 1, 65535), Rule::new(44, 0, 454, 1, 65535),
-    Rule::new(25, 0, 469, 1, 65535), Rule::new(48, 0, 491, 1, 65535), Rule::new(46, 0, 510, 1, 65535),
-    Rule::new(29, 0, 532, 1, 65535), Rule::new(45, 0, 555, 1, 65535), Rule::new(12, 0, 575, 1, 65535),
-    Rule::new(18, 0, 592, 1, 65535), Rule::new(20, 0, 608, 1, 65535), Rule::new(17, 0, 629, 1, 65535),
-    Rule::new(9, 0, 647, 1, 65535), Rule::new(16, 0, 661, 1, 65535), Rule::new(47, 0, 703, 1, 65535),
-    Rule::new(37, 0, 733, 1, 65535), Rule::new(41, 0, 753, 1, 65535), Rule::new(19, 0, 771, 1, 65535),
-    Rule::new(49, 0, 792, 1, 65535), Rule::new(15, 0, 809, 1, 65535), Rule::new(24, 0, 822, 1, 65535),
-    Rule::new(27, 0, 841, 1, 65535), Rule::new(8, 0, 861, 1, 65535), Rule::new(2, 0, 886, 1, 65535),
-    Rule::new(5, 0, 901, 1, 65535),
+    Rule::new(40, 0, 0, 1, 65535), Rule::new(23, 0, 16, 1, 65535), Rule::new(42, 0, 33, 1, 65535),
+    Rule::new(10, 0, 54, 1, 65535), Rule::new(6, 0, 76, 1, 65535), Rule::new(22, 0, 94, 1, 65535),
+    Rule::new(44, 0, 109, 1, 65535), Rule::new(18, 0, 124, 1, 65535), Rule::new(43, 0, 140, 1, 65535),
+    Rule::new(1, 0, 169, 1, 65535), Rule::new(31, 0, 184, 1, 65535), Rule::new(48, 0, 196, 1, 65535),
+    Rule::new(2, 0, 215, 1, 65535), Rule::new(5, 0, 230, 1, 65535), Rule::new(46, 0, 252, 1, 65535),
+    Rule::new(29, 0, 274, 1, 65535), Rule::new(12, 0, 297, 1, 65535), Rule::new(26, 0, 314, 1, 65535),
+    Rule::new(4, 0, 332, 1, 65535), Rule::new(32, 0, 351, 1, 65535), Rule::new(39, 0, 363, 1, 65535),
+    Rule::new(38, 0, 379, 1, 65535), Rule::new(7, 0, 400, 1, 65535), Rule::new(3, 0, 412, 1, 65535),
+    Rule::new(34, 0, 427, 1, 65535), Rule::new(24, 0, 456, 1, 65535), Rule::new(20, 0, 475, 1, 65535),
+    Rule::new(19, 0, 496, 1, 65535), Rule::new(21, 0, 517, 1, 65535), Rule::new(28, 0, 535, 1, 65535),
+    Rule::new(16, 0, 558, 1, 65535), Rule::new(47, 0, 600, 1, 65535), Rule::new(37, 0, 630, 1, 65535),
+    Rule::new(41, 0, 650, 1, 65535), Rule::new(36, 0, 668, 1, 65535), Rule::new(30, 0, 682, 1, 65535),
+    Rule::new(33, 0, 691, 1, 65535), Rule::new(11, 0, 707, 1, 65535), Rule::new(13, 0, 723, 1, 65535),
+    Rule::new(8, 0, 740, 1, 65535), Rule::new(45, 0, 765, 1, 65535), Rule::new(14, 0, 785, 1, 65535),
+    Rule::new(25, 0, 803, 1, 65535), Rule::new(49, 0, 825, 1, 65535), Rule::new(15, 0, 842, 1, 65535),
+    Rule::new(17, 0, 855, 1, 65535), Rule::new(27, 0, 873, 1, 65535), Rule::new(35, 0, 893, 1, 65535),
+    Rule::new(9, 0, 909, 1, 65535),
 ];
 static WORDINGS: [u8; 923] = *b"\
-\x08APIError\
 \x0fAuthFailedError\
-\x11BadArgumentsError\
-\x0fBadVersionError\
-\x0eCancelledError\
-\x12ConfigurationError\
+\x10MarshallingError\
+\x14NotReadOnlyCallError\
 \x15ConnectionClosedError\
 \x11ConnectionDropped\
 \x0eConnectionLoss\
-\x11DataInconsistency\
-\x1cEphemeralOnLocalSessionError\
-\x0fForceRetryError\
-\x10InterruptedError\
-\x0fInvalidACLError\
-\x14InvalidCallbackError\
-\x0eKazooException\
-\x11KazooTimeoutError\
-\x0bLockTimeout\
-\x10MarshallingError\
-\x16NewConfigNoQuorumError\
-\x0bNoAuthError\
-\x1cNoChildrenForEphemeralsError\
-\x0fNodeExistsError\
-\x0bNoNodeError\
-\x0dNotEmptyError\
-\x14NotReadOnlyCallError\
 \x0eNoWatcherError\
-\x15OperationTimeoutError\
+\x0fRolledBackError\
+\x1cEphemeralOnLocalSessionError\
+\x0eKazooException\
+\x0bNoNodeError\
 \x12QuotaExceededError\
+\x0eZookeeperError\
+\x15ZookeeperStoppedError\
 \x15ReconfigDisabledError\
 \x16ReconfigInProcessError\
-\x13RequestTimeoutError\
 \x10RetryFailedError\
-\x0fRolledBackError\
+\x11BadArgumentsError\
+\x12ConfigurationError\
+\x0bNoAuthError\
+\x0fInvalidACLError\
+\x14InvalidCallbackError\
+\x0bLockTimeout\
+\x0eCancelledError\
+\x1cNoChildrenForEphemeralsError\
+\x12UnimplementedError\
 \x14RuntimeInconsistency\
-\x11RWServerAvailable\
-\x0dSASLException\
+\x14SystemZookeeperError\
+\x11DataInconsistency\
+\x16NewConfigNoQuorumError\
 \x29SequentialGeventHandler.timeout_exception\
 \x1dSessionClosedRequireSaslError\
 \x13SessionExpiredError\
 \x11SessionMovedError\
-\x14SystemZookeeperError\
+\x0dNotEmptyError\
+\x08APIError\
+\x0fBadVersionError\
+\x0fForceRetryError\
+\x10InterruptedError\
+\x18WriterNotClosedException\
+\x13RequestTimeoutError\
+\x11KazooTimeoutError\
+\x15OperationTimeoutError\
 \x10ThrottledOpError\
 \x0cTimeoutError\
-\x12UnimplementedError\
+\x11RWServerAvailable\
 \x13UnknownSessionError\
-\x18WriterNotClosedException\
-\x0eZookeeperError\
-\x15ZookeeperStoppedError\
+\x0fNodeExistsError\
+\x0dSASLException\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 49] = [

@@ -255,206 +255,201 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 154] = [
-    Edge::new(100, 62, 63, 42, 255), Edge::new(105, 122, 123, 83, 255), Edge::new(100, 33, 44, 28, 255),
-    Edge::new(111, 1, 113, 65535, 1), Edge::new(101, 85, 86, 59, 255), Edge::new(97, 96, 97, 65535, 4),
-    Edge::new(111, 33, 51, 34, 255), Edge::new(111, 142, 144, 96, 255), Edge::new(100, 1, 30, 65535, 1),
-    Edge::new(119, 54, 57, 38, 255), Edge::new(110, 17, 19, 11, 255), Edge::new(105, 1, 67, 65535, 7),
-    Edge::new(115, 33, 53, 65535, 4), Edge::new(101, 53, 54, 65535, 13), Edge::new(106, 33, 48, 31, 255),
-    Edge::new(98, 33, 35, 65535, 6), Edge::new(101, 136, 137, 91, 255), Edge::new(104, 80, 83, 57, 255),
-    Edge::new(107, 1, 80, 65535, 3), Edge::new(114, 140, 142, 65535, 7), Edge::new(98, 1, 7, 65535, 1),
-    Edge::new(100, 21, 23, 13, 255), Edge::new(105, 25, 27, 16, 255), Edge::new(114, 30, 32, 20, 255),
-    Edge::new(116, 1, 145, 65535, 1), Edge::new(101, 74, 75, 51, 255), Edge::new(108, 53, 58, 39, 255),
-    Edge::new(101, 4, 5, 1, 255), Edge::new(112, 99, 101, 68, 255), Edge::new(108, 85, 87, 60, 255),
-    Edge::new(115, 1, 125, 65535, 1), Edge::new(116, 53, 59, 40, 255), Edge::new(115, 36, 38, 23, 255),
-    Edge::new(117, 113, 121, 82, 255), Edge::new(115, 8, 13, 65535, 6), Edge::new(115, 13, 15, 8, 255),
-    Edge::new(119, 127, 131, 88, 255), Edge::new(101, 125, 126, 65535, 2), Edge::new(97, 90, 91, 65535, 3),
-    Edge::new(100, 80, 81, 55, 255), Edge::new(101, 99, 100, 67, 255), Edge::new(112, 2, 3, 0, 255),
-    Edge::new(101, 61, 62, 65535, 5), Edge::new(110, 114, 117, 79, 255), Edge::new(105, 30, 31, 19, 255),
-    Edge::new(99, 1, 20, 65535, 3), Edge::new(107, 104, 105, 71, 255), Edge::new(97, 140, 141, 94, 255),
-    Edge::new(99, 126, 127, 65535, 10), Edge::new(114, 21, 24, 14, 255), Edge::new(116, 107, 109, 74, 255),
-    Edge::new(114, 8, 12, 6, 255), Edge::new(97, 1, 2, 65535, 1), Edge::new(109, 33, 49, 32, 255),
-    Edge::new(115, 35, 36, 65535, 9), Edge::new(106, 13, 14, 7, 255), Edge::new(111, 8, 11, 5, 255),
-    Edge::new(114, 113, 118, 65535, 15), Edge::new(0, 0, 1, 65535, 0), Edge::new(102, 1, 61, 65535, 1),
-    Edge::new(100, 40, 42, 26, 255), Edge::new(108, 1, 89, 62, 255), Edge::new(119, 80, 88, 61, 255),
-    Edge::new(115, 20, 25, 65535, 8), Edge::new(101, 132, 133, 65535, 6), Edge::new(98, 113, 114, 65535, 6),
-    Edge::new(116, 33, 60, 41, 255), Edge::new(99, 40, 41, 25, 255), Edge::new(108, 61, 65, 44, 255),
-    Edge::new(114, 126, 132, 65535, 4), Edge::new(106, 1, 73, 65535, 1), Edge::new(106, 110, 112, 76, 255),
-    Edge::new(105, 33, 45, 65535, 10), Edge::new(102, 127, 129, 86, 255), Edge::new(110, 33, 50, 33, 255),
-    Edge::new(110, 74, 76, 65535, 19), Edge::new(110, 1, 96, 65535, 1), Edge::new(97, 7, 8, 65535, 3),
-    Edge::new(111, 145, 147, 98, 255), Edge::new(101, 1, 33, 65535, 3), Edge::new(99, 67, 69, 47, 255),
-    Edge::new(112, 33, 52, 35, 255), Edge::new(116, 8, 16, 9, 255), Edge::new(110, 133, 135, 90, 255),
-    Edge::new(117, 45, 47, 30, 255), Edge::new(114, 122, 124, 84, 255), Edge::new(114, 118, 120, 81, 255),
-    Edge::new(99, 45, 46, 29, 255), Edge::new(115, 73, 79, 54, 255), Edge::new(97, 142, 143, 95, 255),
-    Edge::new(106, 36, 37, 22, 255), Edge::new(105, 91, 92, 63, 255), Edge::new(114, 104, 106, 72, 255),
-    Edge::new(101, 90, 94, 65, 255), Edge::new(101, 76, 77, 52, 255), Edge::new(101, 80, 82, 56, 255),
-    Edge::new(100, 25, 26, 15, 255), Edge::new(106, 98, 102, 69, 255), Edge::new(104, 8, 10, 4, 255),
-    Edge::new(114, 54, 56, 37, 255), Edge::new(111, 96, 104, 65535, 2), Edge::new(114, 40, 43, 27, 255),
-    Edge::new(97, 33, 34, 21, 255), Edge::new(116, 104, 110, 65535, 3), Edge::new(110, 25, 28, 17, 255),
-    Edge::new(107, 67, 70, 48, 255), Edge::new(99, 21, 22, 12, 255), Edge::new(101, 107, 108, 73, 255),
-    Edge::new(116, 35, 39, 24, 255), Edge::new(112, 91, 93, 64, 255), Edge::new(100, 114, 116, 78, 255),
-    Edge::new(117, 2, 4, 65535, 4), Edge::new(115, 25, 29, 18, 255), Edge::new(116, 62, 64, 43, 255),
-    Edge::new(105, 132, 136, 65535, 7), Edge::new(98, 8, 9, 3, 255), Edge::new(101, 133, 134, 89, 255),
-    Edge::new(101, 127, 128, 85, 255), Edge::new(111, 4, 6, 2, 255), Edge::new(99, 33, 40, 65535, 13),
-    Edge::new(111, 67, 71, 49, 255), Edge::new(114, 127, 130, 87, 255), Edge::new(117, 67, 72, 50, 255),
-    Edge::new(97, 114, 115, 77, 255), Edge::new(101, 97, 103, 70, 255), Edge::new(117, 1, 148, 99, 255),
-    Edge::new(46, 97, 98, 65535, 5), Edge::new(118, 80, 85, 65535, 8), Edge::new(112, 1, 122, 65535, 1),
-    Edge::new(101, 73, 74, 65535, 9), Edge::new(102, 110, 111, 75, 255), Edge::new(110, 80, 84, 58, 255),
-    Edge::new(104, 1, 66, 45, 255), Edge::new(115, 104, 107, 65535, 3), Edge::new(117, 7, 17, 65535, 6),
-    Edge::new(115, 90, 95, 66, 255), Edge::new(102, 76, 78, 53, 255), Edge::new(116, 125, 140, 65535, 2),
-    Edge::new(99, 118, 119, 80, 255), Edge::new(109, 1, 90, 65535, 1), Edge::new(101, 17, 18, 10, 255),
-    Edge::new(98, 67, 68, 46, 255), Edge::new(102, 54, 55, 36, 255), Edge::new(108, 125, 139, 93, 255),
-    Edge::new(99, 98, 99, 65535, 12), Edge::new(110, 20, 21, 65535, 10), Edge::new(117, 136, 138, 92, 255),
-    Edge::new(105, 145, 146, 97, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 138] = [
+    Edge::new(115, 45, 49, 37, 255), Edge::new(0, 0, 1, 65535, 3), Edge::new(115, 50, 53, 40, 255),
+    Edge::new(119, 1, 129, 65535, 0), Edge::new(119, 116, 120, 90, 255), Edge::new(114, 1, 82, 61, 255),
+    Edge::new(110, 96, 99, 74, 255), Edge::new(116, 25, 43, 32, 255), Edge::new(101, 1, 25, 65535, 7),
+    Edge::new(101, 56, 57, 43, 255), Edge::new(114, 121, 125, 65535, 4), Edge::new(110, 1, 67, 65535, 11),
+    Edge::new(115, 16, 21, 16, 255), Edge::new(106, 102, 103, 65535, 9), Edge::new(110, 121, 124, 93, 255),
+    Edge::new(97, 50, 51, 38, 255), Edge::new(108, 67, 71, 53, 255), Edge::new(101, 121, 122, 91, 255),
+    Edge::new(111, 36, 37, 27, 255), Edge::new(114, 27, 29, 21, 255), Edge::new(101, 59, 61, 46, 255),
+    Edge::new(108, 1, 63, 48, 255), Edge::new(105, 16, 18, 13, 255), Edge::new(107, 68, 70, 52, 255),
+    Edge::new(97, 59, 60, 45, 255), Edge::new(115, 2, 8, 5, 255), Edge::new(101, 64, 65, 49, 255),
+    Edge::new(99, 83, 88, 65535, 15), Edge::new(98, 76, 77, 57, 255), Edge::new(99, 27, 28, 20, 255),
+    Edge::new(101, 76, 78, 58, 255), Edge::new(100, 96, 97, 72, 255), Edge::new(98, 1, 10, 65535, 10),
+    Edge::new(110, 102, 108, 80, 255), Edge::new(102, 105, 107, 79, 255), Edge::new(101, 105, 106, 78, 255),
+    Edge::new(101, 110, 112, 83, 255), Edge::new(97, 2, 3, 0, 255), Edge::new(110, 88, 90, 66, 255),
+    Edge::new(115, 39, 42, 31, 255), Edge::new(114, 25, 39, 65535, 2), Edge::new(101, 22, 23, 17, 255),
+    Edge::new(104, 1, 45, 65535, 5), Edge::new(101, 25, 30, 65535, 0), Edge::new(99, 10, 11, 7, 255),
+    Edge::new(114, 10, 15, 11, 255), Edge::new(115, 96, 100, 75, 255), Edge::new(102, 1, 44, 33, 255),
+    Edge::new(118, 1, 121, 65535, 8), Edge::new(117, 1, 116, 65535, 10), Edge::new(110, 110, 114, 85, 255),
+    Edge::new(109, 79, 81, 60, 255), Edge::new(116, 64, 66, 50, 255), Edge::new(103, 83, 94, 70, 255),
+    Edge::new(120, 1, 132, 99, 255), Edge::new(97, 45, 46, 34, 255), Edge::new(114, 16, 20, 15, 255),
+    Edge::new(99, 72, 73, 54, 255), Edge::new(111, 30, 31, 22, 255), Edge::new(97, 83, 84, 62, 255),
+    Edge::new(100, 2, 5, 2, 255), Edge::new(105, 96, 98, 73, 255), Edge::new(102, 116, 118, 88, 255),
+    Edge::new(116, 121, 128, 96, 255), Edge::new(102, 10, 13, 9, 255), Edge::new(105, 1, 50, 65535, 11),
+    Edge::new(116, 83, 109, 81, 255), Edge::new(107, 22, 24, 18, 255), Edge::new(111, 83, 101, 76, 255),
+    Edge::new(111, 10, 14, 10, 255), Edge::new(98, 2, 4, 1, 255), Edge::new(98, 83, 85, 65535, 6),
+    Edge::new(114, 2, 7, 4, 255), Edge::new(106, 83, 95, 71, 255), Edge::new(114, 83, 102, 65535, 0),
+    Edge::new(105, 88, 89, 65, 255), Edge::new(117, 2, 9, 6, 255), Edge::new(114, 45, 48, 36, 255),
+    Edge::new(113, 88, 92, 68, 255), Edge::new(114, 116, 119, 89, 255), Edge::new(98, 110, 111, 82, 255),
+    Edge::new(108, 121, 123, 92, 255), Edge::new(100, 1, 22, 65535, 0), Edge::new(116, 1, 110, 65535, 0),
+    Edge::new(110, 103, 105, 65535, 19), Edge::new(101, 2, 6, 3, 255), Edge::new(110, 25, 35, 26, 255),
+    Edge::new(100, 16, 17, 12, 255), Edge::new(109, 83, 96, 65535, 8), Edge::new(114, 67, 72, 65535, 0),
+    Edge::new(105, 125, 127, 95, 255), Edge::new(116, 88, 93, 69, 255), Edge::new(99, 50, 52, 39, 255),
+    Edge::new(110, 56, 58, 44, 255), Edge::new(99, 68, 69, 51, 255), Edge::new(111, 1, 76, 65535, 0),
+    Edge::new(110, 59, 62, 47, 255), Edge::new(108, 25, 34, 25, 255), Edge::new(99, 25, 27, 65535, 15),
+    Edge::new(97, 25, 26, 19, 255), Edge::new(105, 25, 33, 24, 255), Edge::new(101, 67, 68, 65535, 0),
+    Edge::new(111, 88, 91, 67, 255), Edge::new(106, 1, 56, 65535, 0), Edge::new(116, 50, 54, 41, 255),
+    Edge::new(106, 85, 86, 63, 255), Edge::new(97, 1, 2, 65535, 8), Edge::new(111, 16, 19, 14, 255),
+    Edge::new(115, 1, 83, 65535, 5), Edge::new(101, 79, 80, 59, 255), Edge::new(109, 1, 64, 65535, 0),
+    Edge::new(115, 36, 38, 28, 255), Edge::new(111, 25, 36, 65535, 0), Edge::new(116, 30, 32, 23, 255),
+    Edge::new(107, 39, 41, 30, 255), Edge::new(115, 67, 75, 56, 255), Edge::new(106, 72, 74, 55, 255),
+    Edge::new(101, 116, 117, 87, 255), Edge::new(101, 10, 12, 8, 255), Edge::new(112, 1, 79, 65535, 0),
+    Edge::new(104, 110, 113, 84, 255), Edge::new(112, 110, 115, 86, 255), Edge::new(107, 129, 130, 97, 255),
+    Edge::new(115, 129, 131, 98, 255), Edge::new(101, 125, 126, 94, 255), Edge::new(99, 1, 16, 65535, 16),
+    Edge::new(107, 1, 59, 65535, 6), Edge::new(110, 45, 47, 35, 255), Edge::new(101, 103, 104, 77, 255),
+    Edge::new(117, 50, 55, 42, 255), Edge::new(105, 39, 40, 29, 255), Edge::new(115, 85, 87, 64, 255), Edge::EMPTY,
+    Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 128] = [
-    58, 65507, 65479, 0, 0, 65465, 65446, 61, 65533, 63, 2, 0, 0, 65493, 54, 57, 14, 0, 79, 0, 0, 58, 76, 0, 65526,
-    32, 65523, 65496, 0, 94, 9, 65511, 95, 0, 0, 0, 0, 0, 65534, 91, 0, 65524, 22, 0, 3, 65512, 0, 7, 0, 0, 65505, 82,
-    24, 39, 0, 65521, 98, 65494, 0, 79, 0, 3, 31, 21, 15, 0, 78, 9, 65470, 73, 92, 65514, 91, 65461, 34, 52, 6, 116,
-    0, 52, 65525, 88, 65498, 88, 53, 29, 0, 65500, 65535, 65531, 111, 68, 85, 0, 20, 0, 65530, 63, 20, 5, 41, 44, 0,
-    33, 0, 81, 100, 30, 59, 32, 123, 120, 140, 56, 65502, 141, 74, 11, 57, 35, 0, 0, 0, 0, 65496, 0, 25, 0,
+    1, 0, 0, 65502, 0, 65483, 10, 65506, 17, 0, 8, 0, 65482, 0, 4, 65525, 65468, 5, 65498, 35, 65479, 65529, 50, 0,
+    60, 6, 0, 65521, 68, 8, 11, 65517, 65488, 65521, 65495, 0, 0, 54, 65499, 65532, 0, 0, 65509, 0, 40, 29, 65508, 80,
+    0, 47, 65535, 57, 49, 94, 0, 65530, 1, 45, 7, 58, 29, 24, 0, 75, 0, 0, 54, 0, 0, 65483, 65525, 65525, 0, 65490, 0,
+    65524, 51, 65519, 65528, 99, 0, 0, 55, 65503, 0, 8, 80, 65526, 0, 65531, 84, 0, 0, 83, 110, 5, 0, 101, 7, 62, 97,
+    0, 65535, 46, 65488, 0, 36, 7, 0, 65504, 36, 7, 0, 48, 0, 0, 0, 68, 40, 65528, 66, 18, 0, 41, 65523, 69, 75, 0,
 ];
 static WORDED_ROWS: [Rule; 100] = [
-    Rule::new(31, 0, 0, 1, 65535), Rule::new(81, 0, 9, 1, 65535), Rule::new(17, 0, 36, 1, 65535),
-    Rule::new(42, 0, 55, 1, 65535), Rule::new(14, 0, 70, 1, 65535), Rule::new(52, 0, 85, 1, 65535),
-    Rule::new(35, 0, 104, 1, 65535), Rule::new(13, 0, 120, 1, 65535), Rule::new(12, 0, 136, 1, 65535),
-    Rule::new(16, 0, 157, 1, 65535), Rule::new(99, 0, 173, 1, 65535), Rule::new(41, 0, 191, 1, 65535),
-    Rule::new(8, 0, 211, 1, 65535), Rule::new(22, 0, 233, 1, 65535), Rule::new(23, 0, 257, 1, 65535),
-    Rule::new(93, 0, 285, 1, 65535), Rule::new(36, 0, 306, 1, 65535), Rule::new(90, 0, 332, 1, 65535),
-    Rule::new(40, 0, 354, 1, 65535), Rule::new(54, 0, 384, 1, 65535), Rule::new(21, 0, 404, 1, 65535),
-    Rule::new(78, 0, 422, 1, 65535), Rule::new(74, 0, 439, 1, 65535), Rule::new(73, 0, 453, 1, 65535),
-    Rule::new(77, 0, 472, 1, 65535), Rule::new(61, 0, 486, 1, 65535), Rule::new(66, 0, 506, 1, 65535),
-    Rule::new(65, 0, 528, 1, 65535), Rule::new(62, 0, 554, 1, 65535), Rule::new(64, 0, 570, 1, 65535),
-    Rule::new(63, 0, 593, 1, 65535), Rule::new(69, 0, 619, 1, 65535), Rule::new(67, 0, 632, 1, 65535),
-    Rule::new(79, 0, 646, 1, 65535), Rule::new(1, 0, 659, 1, 65535), Rule::new(80, 0, 665, 1, 65535),
-    Rule::new(72, 0, 677, 1, 65535), Rule::new(70, 0, 697, 1, 65535), Rule::new(71, 0, 719, 1, 65535),
-    Rule::new(75, 0, 739, 1, 65535), Rule::new(68, 0, 755, 1, 65535), Rule::new(76, 0, 774, 1, 65535),
-    Rule::new(82, 0, 785, 1, 65535), Rule::new(39, 0, 808, 1, 65535), Rule::new(7, 0, 826, 1, 65535),
-    Rule::new(100, 0, 844, 1, 65535), Rule::new(50, 0, 865, 1, 65535), Rule::new(25, 0, 888, 1, 65535),
-    Rule::new(49, 0, 913, 1, 65535), Rule::new(51, 0, 929, 1, 65535), Rule::new(24, 0, 952, 1, 65535),
-    Rule::new(87, 0, 980, 1, 65535), Rule::new(91, 0, 995, 1, 65535), Rule::new(92, 0, 1020, 1, 65535),
-    Rule::new(19, 0, 1055, 1, 65535), Rule::new(44, 0, 1070, 1, 65535), Rule::new(98, 0, 1086, 1, 65535),
-    Rule::new(48, 0, 1101, 1, 65535), Rule::new(45, 0, 1125, 1, 65535), Rule::new(43, 0, 1142, 1, 65535),
-    Rule::new(58, 0, 1156, 1, 65535), Rule::new(46, 0, 1196, 1, 65535), Rule::new(53, 0, 1222, 1, 65535),
-    Rule::new(94, 0, 1241, 1, 65535), Rule::new(20, 0, 1268, 1, 65535), Rule::new(95, 0, 1284, 1, 65535),
-    Rule::new(29, 0, 1305, 1, 65535), Rule::new(85, 0, 1325, 1, 65535), Rule::new(86, 0, 1356, 1, 65535),
-    Rule::new(30, 0, 1396, 1, 65535), Rule::new(60, 0, 1417, 1, 65535), Rule::new(47, 0, 1427, 1, 65535),
-    Rule::new(3, 0, 1439, 1, 65535), Rule::new(18, 0, 1457, 1, 65535), Rule::new(37, 0, 1472, 1, 65535),
-    Rule::new(34, 0, 1494, 1, 65535), Rule::new(28, 0, 1508, 1, 65535), Rule::new(57, 0, 1526, 1, 65535),
-    Rule::new(56, 0, 1546, 1, 65535), Rule::new(55, 0, 1565, 1, 65535), Rule::new(96, 0, 1585, 1, 65535),
-    Rule::new(97, 0, 1612, 1, 65535), Rule::new(5, 0, 1638, 1, 65535), Rule::new(83, 0, 1663, 1, 65535),
-    Rule::new(26, 0, 1682, 1, 65535), Rule::new(84, 0, 1696, 1, 65535), Rule::new(11, 0, 1726, 1, 65535),
-    Rule::new(9, 0, 1748, 1, 65535), Rule::new(10, 0, 1772, 1, 65535), Rule::new(33, 0, 1794, 1, 65535),
-    Rule::new(27, 0, 1806, 1, 65535), Rule::new(59, 0, 1827, 1, 65535), Rule::new(32, 0, 1840, 1, 65535),
-    Rule::new(15, 0, 1864, 1, 65535), Rule::new(4, 0, 1882, 1, 65535), Rule::new(89, 0, 1903, 1, 65535),
-    Rule::new(88, 0, 1931, 1, 65535), Rule::new(2, 0, 1951, 1, 65535), Rule::new(38, 0, 1964, 1, 65535),
+    Rule::new(25, 0, 0, 1, 65535), Rule::new(51, 0, 25, 1, 65535), Rule::new(29, 0, 48, 1, 65535),
+    Rule::new(49, 0, 68, 1, 65535), Rule::new(78, 0, 84, 1, 65535), Rule::new(24, 0, 101, 1, 65535),
+    Rule::new(50, 0, 129, 1, 65535), Rule::new(73, 0, 152, 1, 65535), Rule::new(74, 0, 171, 1, 65535),
+    Rule::new(5, 0, 185, 1, 65535), Rule::new(77, 0, 210, 1, 65535), Rule::new(42, 0, 224, 1, 65535),
+    Rule::new(82, 0, 239, 1, 65535), Rule::new(66, 0, 262, 1, 65535), Rule::new(65, 0, 284, 1, 65535),
+    Rule::new(39, 0, 310, 1, 65535), Rule::new(61, 0, 328, 1, 65535), Rule::new(62, 0, 348, 1, 65535),
+    Rule::new(44, 0, 364, 1, 65535), Rule::new(89, 0, 380, 1, 65535), Rule::new(96, 0, 408, 1, 65535),
+    Rule::new(97, 0, 435, 1, 65535), Rule::new(56, 0, 461, 1, 65535), Rule::new(2, 0, 480, 1, 65535),
+    Rule::new(54, 0, 493, 1, 65535), Rule::new(57, 0, 513, 1, 65535), Rule::new(3, 0, 533, 1, 65535),
+    Rule::new(55, 0, 551, 1, 65535), Rule::new(88, 0, 571, 1, 65535), Rule::new(31, 0, 591, 1, 65535),
+    Rule::new(47, 0, 600, 1, 65535), Rule::new(18, 0, 612, 1, 65535), Rule::new(98, 0, 627, 1, 65535),
+    Rule::new(34, 0, 642, 1, 65535), Rule::new(14, 0, 656, 1, 65535), Rule::new(81, 0, 671, 1, 65535),
+    Rule::new(17, 0, 698, 1, 65535), Rule::new(48, 0, 717, 1, 65535), Rule::new(64, 0, 741, 1, 65535),
+    Rule::new(83, 0, 764, 1, 65535), Rule::new(63, 0, 783, 1, 65535), Rule::new(21, 0, 809, 1, 65535),
+    Rule::new(94, 0, 827, 1, 65535), Rule::new(69, 0, 854, 1, 65535), Rule::new(28, 0, 867, 1, 65535),
+    Rule::new(53, 0, 885, 1, 65535), Rule::new(99, 0, 904, 1, 65535), Rule::new(41, 0, 922, 1, 65535),
+    Rule::new(4, 0, 942, 1, 65535), Rule::new(67, 0, 963, 1, 65535), Rule::new(38, 0, 977, 1, 65535),
+    Rule::new(23, 0, 1001, 1, 65535), Rule::new(45, 0, 1029, 1, 65535), Rule::new(8, 0, 1046, 1, 65535),
+    Rule::new(22, 0, 1068, 1, 65535), Rule::new(19, 0, 1092, 1, 65535), Rule::new(79, 0, 1107, 1, 65535),
+    Rule::new(52, 0, 1120, 1, 65535), Rule::new(1, 0, 1139, 1, 65535), Rule::new(80, 0, 1145, 1, 65535),
+    Rule::new(20, 0, 1157, 1, 65535), Rule::new(35, 0, 1173, 1, 65535), Rule::new(68, 0, 1189, 1, 65535),
+    Rule::new(13, 0, 1208, 1, 65535), Rule::new(12, 0, 1224, 1, 65535), Rule::new(72, 0, 1245, 1, 65535),
+    Rule::new(71, 0, 1265, 1, 65535), Rule::new(85, 0, 1285, 1, 65535), Rule::new(70, 0, 1316, 1, 65535),
+    Rule::new(86, 0, 1338, 1, 65535), Rule::new(95, 0, 1378, 1, 65535), Rule::new(30, 0, 1399, 1, 65535),
+    Rule::new(93, 0, 1420, 1, 65535), Rule::new(36, 0, 1441, 1, 65535), Rule::new(90, 0, 1467, 1, 65535),
+    Rule::new(40, 0, 1489, 1, 65535), Rule::new(75, 0, 1519, 1, 65535), Rule::new(87, 0, 1535, 1, 65535),
+    Rule::new(91, 0, 1550, 1, 65535), Rule::new(92, 0, 1575, 1, 65535), Rule::new(60, 0, 1610, 1, 65535),
+    Rule::new(7, 0, 1620, 1, 65535), Rule::new(16, 0, 1638, 1, 65535), Rule::new(76, 0, 1654, 1, 65535),
+    Rule::new(100, 0, 1665, 1, 65535), Rule::new(37, 0, 1686, 1, 65535), Rule::new(26, 0, 1708, 1, 65535),
+    Rule::new(84, 0, 1722, 1, 65535), Rule::new(11, 0, 1752, 1, 65535), Rule::new(9, 0, 1774, 1, 65535),
+    Rule::new(10, 0, 1798, 1, 65535), Rule::new(43, 0, 1820, 1, 65535), Rule::new(58, 0, 1834, 1, 65535),
+    Rule::new(32, 0, 1874, 1, 65535), Rule::new(33, 0, 1898, 1, 65535), Rule::new(59, 0, 1910, 1, 65535),
+    Rule::new(27, 0, 1923, 1, 65535), Rule::new(46, 0, 1944, 1, 65535), Rule::new(15, 0, 1970, 1, 65535),
     Rule::new(6, 0, 1988, 1, 65535),
 ];
 static WORDINGS: [u8; 2002] = *b"\
+\x18InvalidCallbackTypeError\
+\x16InvalidObjectNameError\
+\x13MsgAlreadyAckdError\
+\x0fInvalidKeyError\
+\x10ErrAuthorization\
+\x1bInvalidUserCredentialsError\
+\x16InvalidBucketNameError\
+\x12ErrBadSubscription\
+\x0dErrBadSubject\
+\x18OutboundBufferLimitError\
+\x0dErrBadTimeout\
+\x0eBadBucketError\
+\x16FetchDisconnectedError\
+\x15ErrConnectionDraining\
+\x19ErrConnectionReconnecting\
+\x11FetchTimeoutError\
+\x13ErrConnectionClosed\
+\x0fErrDrainTimeout\
+\x0fKeyDeletedError\
+\x1bStreamNameAlreadyInUseError\
+\x1aOrderedConsumerClosedError\
+\x19OrderedConsumerResetError\
+\x12ObjectDeletedError\
+\x0cTimeoutError\
+\x13DigestMismatchError\
+\x13ObjectAlreadyExists\
+\x11NoRespondersError\
+\x13ObjectNotFoundError\
+\x13StreamNotFoundError\
 \x08APIError\
+\x0bNoKeysError\
+\x0eNoServersError\
+\x0eKeyExistsError\
+\x0dNotFoundError\
+\x0eBadHeaderError\
 \x1aAuthenticationExpiredError\
 \x12AuthorizationError\
-\x0eBadBucketError\
-\x0eBadHeaderError\
-\x12BadObjectMetaError\
-\x0fBadRequestError\
-\x0fBadSubjectError\
-\x14BadSubscriptionError\
-\x0fBadTimeoutError\
+\x17KeyHistoryTooLargeError\
+\x16ErrInvalidCallbackType\
+\x12PinIdMismatchError\
+\x19ErrInvalidUserCredentials\
+\x11DrainTimeoutError\
+\x1aMaximumConsumersLimitError\
+\x0cErrJsonParse\
+\x11NotJSMessageError\
+\x12LinkIsABucketError\
 \x11BucketExistsError\
 \x13BucketNotFoundError\
+\x14StaleConnectionError\
+\x0dErrMaxPayload\
+\x17TooManyStalledMsgsError\
+\x1bConnectionReconnectingError\
+\x10KeyNotFoundError\
 \x15ConnectionClosedError\
 \x17ConnectionDrainingError\
-\x1bConnectionReconnectingError\
+\x0eJsonParseError\
+\x0cErrNoServers\
+\x12BadObjectMetaError\
+\x05Error\
+\x0bErrProtocol\
+\x0fMaxPayloadError\
+\x0fBadRequestError\
+\x12ErrStaleConnection\
+\x0fBadSubjectError\
+\x14BadSubscriptionError\
+\x13ErrSecureConnFailed\
+\x13ErrSecureConnWanted\
+\x1enats.client.errors.StatusError\
+\x15ErrSecureConnRequired\
+\x27nats.client.protocol.message.ParseError\
+\x14MessageNotFoundError\
+\x14nats.js.errors.Error\
 \x14ConsumerDeletedError\
 \x19ConsumerInvalidResetError\
 \x15ConsumerNotFoundError\
 \x1dConsumerSequenceMismatchError\
-\x13DigestMismatchError\
-\x11DrainTimeoutError\
-\x10ErrAuthorization\
-\x0dErrBadSubject\
-\x12ErrBadSubscription\
-\x0dErrBadTimeout\
-\x13ErrConnectionClosed\
-\x15ErrConnectionDraining\
-\x19ErrConnectionReconnecting\
-\x0fErrDrainTimeout\
-\x16ErrInvalidCallbackType\
-\x19ErrInvalidUserCredentials\
-\x0cErrJsonParse\
-\x0dErrMaxPayload\
-\x0cErrNoServers\
-\x05Error\
-\x0bErrProtocol\
-\x13ErrSecureConnFailed\
-\x15ErrSecureConnRequired\
-\x13ErrSecureConnWanted\
 \x0fErrSlowConsumer\
-\x12ErrStaleConnection\
-\x0aErrTimeout\
-\x16FetchDisconnectedError\
-\x11FetchTimeoutError\
-\x11FlushTimeoutError\
-\x14HistoryTooLargeError\
-\x16InvalidBucketNameError\
-\x18InvalidCallbackTypeError\
-\x0fInvalidKeyError\
-\x16InvalidObjectNameError\
-\x1bInvalidUserCredentialsError\
 \x0eJetStreamError\
 \x18JetStreamNotEnabledError\
 \x22JetStreamNotEnabledForAccountError\
-\x0eJsonParseError\
-\x0fKeyDeletedError\
-\x0eKeyExistsError\
-\x17KeyHistoryTooLargeError\
-\x10KeyNotFoundError\
-\x0dKeyValueError\
-\x27KeyValueLimitMarkerTTLNotSupportedError\
-\x19KeyWrongLastSequenceError\
-\x12LinkIsABucketError\
-\x1aMaximumConsumersLimitError\
-\x0fMaxPayloadError\
-\x14MessageNotFoundError\
-\x13MsgAlreadyAckdError\
-\x1enats.client.errors.StatusError\
-\x27nats.client.protocol.message.ParseError\
-\x14nats.js.errors.Error\
 \x09NatsError\
-\x0bNoKeysError\
-\x11NoRespondersError\
-\x0eNoServersError\
+\x11FlushTimeoutError\
+\x0fBadTimeoutError\
+\x0aErrTimeout\
+\x14HistoryTooLargeError\
 \x15NoStreamResponseError\
-\x0dNotFoundError\
-\x11NotJSMessageError\
-\x13ObjectAlreadyExists\
-\x12ObjectDeletedError\
-\x13ObjectNotFoundError\
-\x1aOrderedConsumerClosedError\
-\x19OrderedConsumerResetError\
-\x18OutboundBufferLimitError\
-\x12PinIdMismatchError\
 \x0dProtocolError\
 \x1dSecureConnectionRequiredError\
 \x15SecureConnFailedError\
 \x17SecureConnRequiredError\
 \x15SecureConnWantedError\
-\x0bServerError\
-\x14ServerNotInPoolError\
-\x0cServiceError\
+\x0dKeyValueError\
+\x27KeyValueLimitMarkerTTLNotSupportedError\
 \x17ServiceUnavailableError\
+\x0bServerError\
+\x0cServiceError\
+\x14ServerNotInPoolError\
+\x19KeyWrongLastSequenceError\
 \x11SlowConsumerError\
-\x14StaleConnectionError\
-\x1bStreamNameAlreadyInUseError\
-\x13StreamNotFoundError\
-\x0cTimeoutError\
-\x17TooManyStalledMsgsError\
 \x0dUnexpectedEOF\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 127, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 57, homes: 127, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 100] = [

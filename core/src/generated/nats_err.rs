@@ -160,117 +160,112 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 78] = [
-    Edge::new(110, 1, 44, 65535, 4), Edge::new(111, 12, 14, 65535, 14), Edge::new(117, 3, 5, 1, 255),
-    Edge::new(101, 54, 55, 65535, 2), Edge::new(97, 47, 48, 30, 255), Edge::new(108, 61, 63, 45, 255),
-    Edge::new(115, 33, 35, 21, 255), Edge::new(32, 56, 57, 39, 255), Edge::new(116, 21, 24, 65535, 12),
-    Edge::new(101, 61, 62, 44, 255), Edge::new(32, 6, 7, 2, 255), Edge::new(116, 14, 15, 7, 255),
-    Edge::new(116, 39, 41, 25, 255), Edge::new(106, 33, 34, 20, 255), Edge::new(108, 17, 18, 65535, 13),
-    Edge::new(111, 17, 21, 65535, 11), Edge::new(103, 8, 9, 3, 255), Edge::new(102, 1, 28, 16, 255),
-    Edge::new(99, 37, 39, 65535, 11), Edge::new(107, 68, 70, 49, 255), Edge::new(108, 1, 36, 22, 255),
-    Edge::new(118, 14, 16, 8, 255), Edge::new(105, 18, 20, 10, 255), Edge::new(100, 1, 27, 15, 255),
-    Edge::new(102, 21, 22, 11, 255), Edge::new(116, 50, 51, 31, 255), Edge::new(101, 12, 13, 6, 255),
-    Edge::new(101, 6, 8, 65535, 24), Edge::new(98, 3, 4, 0, 255), Edge::new(105, 1, 29, 65535, 8),
-    Edge::new(44, 56, 58, 41, 255), Edge::new(109, 1, 37, 65535, 8), Edge::new(101, 44, 45, 28, 255),
-    Edge::new(101, 47, 49, 65535, 26), Edge::new(116, 61, 64, 65535, 6), Edge::new(99, 29, 30, 17, 255),
-    Edge::new(111, 44, 46, 29, 255), Edge::new(0, 0, 1, 65535, 0), Edge::new(108, 64, 66, 47, 255),
-    Edge::new(114, 21, 23, 12, 255), Edge::new(101, 72, 73, 51, 255), Edge::new(119, 50, 52, 32, 255),
-    Edge::new(97, 68, 69, 48, 255), Edge::new(106, 55, 56, 65535, 20), Edge::new(111, 54, 60, 43, 255),
-    Edge::new(117, 2, 12, 65535, 4), Edge::new(112, 37, 42, 26, 255), Edge::new(111, 24, 26, 14, 255),
-    Edge::new(114, 8, 11, 5, 255), Edge::new(109, 55, 59, 42, 255), Edge::new(115, 1, 61, 65535, 1),
-    Edge::new(104, 24, 25, 13, 255), Edge::new(108, 8, 10, 4, 255), Edge::new(97, 1, 2, 65535, 1),
-    Edge::new(112, 49, 50, 65535, 34), Edge::new(115, 37, 43, 27, 255), Edge::new(115, 68, 71, 50, 255),
-    Edge::new(99, 18, 19, 9, 255), Edge::new(115, 49, 53, 37, 255), Edge::new(114, 1, 54, 65535, 1),
-    Edge::new(117, 1, 67, 65535, 1), Edge::new(114, 29, 32, 19, 255), Edge::new(99, 2, 3, 65535, 9),
-    Edge::new(97, 37, 38, 23, 255), Edge::new(110, 39, 40, 24, 255), Edge::new(99, 64, 65, 46, 255),
-    Edge::new(115, 67, 72, 65535, 20), Edge::new(114, 72, 74, 52, 255), Edge::new(99, 1, 17, 65535, 1),
-    Edge::new(112, 1, 47, 65535, 1), Edge::new(112, 29, 31, 18, 255), Edge::new(110, 67, 68, 65535, 2),
-    Edge::new(115, 29, 33, 65535, 11), Edge::new(116, 2, 6, 65535, 7), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
-    Edge::EMPTY,
+static EDGES: [Edge; 65] = [
+    Edge::new(108, 5, 8, 4, 255), Edge::new(97, 1, 5, 65535, 6), Edge::new(118, 38, 46, 39, 255),
+    Edge::new(109, 1, 21, 16, 255), Edge::new(108, 41, 43, 36, 255), Edge::new(106, 51, 53, 44, 255),
+    Edge::new(44, 17, 19, 14, 255), Edge::new(115, 57, 61, 51, 255), Edge::new(111, 33, 35, 30, 255),
+    Edge::new(114, 22, 26, 20, 255), Edge::new(115, 1, 37, 32, 255), Edge::new(107, 1, 20, 15, 255),
+    Edge::new(101, 51, 52, 43, 255), Edge::new(116, 51, 56, 47, 255), Edge::new(108, 51, 54, 45, 255),
+    Edge::new(106, 1, 17, 65535, 20), Edge::new(104, 22, 24, 18, 255), Edge::new(120, 1, 57, 65535, 11),
+    Edge::new(99, 1, 9, 65535, 9), Edge::new(101, 13, 14, 8, 255), Edge::new(111, 38, 41, 65535, 24),
+    Edge::new(115, 51, 55, 46, 255), Edge::new(32, 33, 34, 25, 255), Edge::new(112, 1, 30, 23, 255),
+    Edge::new(111, 57, 60, 50, 255), Edge::new(118, 1, 51, 65535, 11), Edge::new(103, 41, 42, 35, 255),
+    Edge::new(0, 0, 1, 65535, 2), Edge::new(115, 27, 29, 22, 255), Edge::new(110, 38, 40, 34, 255),
+    Edge::new(110, 57, 59, 49, 255), Edge::new(114, 13, 15, 9, 255), Edge::new(100, 47, 49, 41, 255),
+    Edge::new(99, 47, 48, 40, 255), Edge::new(99, 5, 7, 3, 255), Edge::new(105, 1, 16, 10, 255),
+    Edge::new(101, 31, 33, 65535, 36), Edge::new(116, 57, 62, 52, 255), Edge::new(108, 57, 58, 48, 255),
+    Edge::new(32, 1, 2, 65535, 4), Edge::new(114, 41, 44, 37, 255), Edge::new(111, 2, 4, 1, 255),
+    Edge::new(105, 47, 50, 42, 255), Edge::new(110, 9, 11, 6, 255), Edge::new(114, 1, 31, 65535, 1),
+    Edge::new(117, 9, 12, 7, 255), Edge::new(32, 38, 39, 33, 255), Edge::new(101, 1, 13, 65535, 20),
+    Edge::new(97, 31, 32, 24, 255), Edge::new(32, 17, 18, 12, 255), Edge::new(111, 1, 27, 65535, 0),
+    Edge::new(101, 2, 3, 0, 255), Edge::new(98, 9, 10, 5, 255), Edge::new(116, 33, 36, 31, 255),
+    Edge::new(116, 38, 45, 38, 255), Edge::new(101, 22, 23, 17, 255), Edge::new(117, 1, 47, 65535, 13),
+    Edge::new(32, 5, 6, 2, 255), Edge::new(108, 27, 28, 21, 255), Edge::new(116, 1, 38, 65535, 14), Edge::EMPTY,
+    Edge::new(110, 1, 22, 65535, 12), Edge::new(111, 22, 25, 19, 255), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    37, 0, 65517, 65535, 65530, 25, 0, 7, 65515, 19, 4, 14, 0, 0, 65531, 0, 17, 0, 65531, 65498, 37, 0, 21, 5, 47, 0,
-    65533, 65526, 65533, 3, 0, 0, 0, 0, 22, 43, 1, 65509, 24, 58, 65520, 0, 65522, 1, 0, 53, 10, 0, 52, 56, 0, 60, 17,
-    0, 0, 17, 44, 65517, 11, 65534, 40, 0, 0, 69,
+    27, 0, 0, 65527, 2, 17, 65519, 6, 0, 65508, 0, 65526, 0, 65525, 65524, 0, 65517, 0, 4, 0, 0, 0, 0, 16, 65508,
+    65496, 32, 7, 65517, 8, 0, 65508, 0, 31, 1, 65523, 25, 0, 15, 34, 0, 0, 0, 0, 6, 21, 33, 16, 23, 0, 65531, 0, 22,
+    0, 23, 65529, 0, 65531, 0, 3, 8, 0, 65533, 0,
 ];
 static WORDED_ROWS: [Rule; 53] = [
-    Rule::new(47, 0, 0, 2, 65535), Rule::new(4, 0, 56, 1, 65535), Rule::new(45, 0, 87, 2, 65535),
-    Rule::new(29, 0, 138, 1, 65535), Rule::new(28, 0, 175, 1, 65535), Rule::new(27, 0, 214, 1, 65535),
-    Rule::new(2, 0, 249, 1, 65535), Rule::new(50, 0, 272, 1, 65535), Rule::new(1, 0, 294, 1, 65535),
-    Rule::new(31, 0, 318, 1, 65535), Rule::new(52, 0, 353, 1, 65535), Rule::new(46, 0, 378, 4, 65535),
-    Rule::new(34, 0, 446, 2, 65535), Rule::new(8, 0, 504, 1, 65535), Rule::new(44, 0, 561, 2, 65535),
-    Rule::new(33, 0, 596, 1, 65535), Rule::new(9, 0, 633, 1, 65535), Rule::new(16, 0, 661, 1, 65535),
-    Rule::new(19, 0, 685, 1, 65535), Rule::new(42, 0, 709, 3, 65535), Rule::new(18, 0, 754, 1, 65535),
-    Rule::new(30, 0, 770, 1, 65535), Rule::new(35, 0, 791, 3, 65535), Rule::new(7, 0, 867, 1, 65535),
-    Rule::new(6, 0, 911, 1, 65535), Rule::new(14, 0, 940, 1, 65535), Rule::new(13, 0, 970, 1, 65535),
-    Rule::new(12, 0, 996, 1, 65535), Rule::new(17, 0, 1027, 1, 65535), Rule::new(40, 0, 1066, 2, 65535),
-    Rule::new(49, 0, 1091, 1, 65535), Rule::new(20, 0, 1104, 2, 65535), Rule::new(21, 0, 1145, 2, 65535),
-    Rule::new(22, 0, 1197, 2, 65535), Rule::new(25, 0, 1243, 3, 33), Rule::new(23, 0, 1299, 3, 34),
-    Rule::new(24, 0, 1361, 2, 35), Rule::new(26, 0, 1424, 4, 36), Rule::new(37, 0, 1496, 2, 65535),
-    Rule::new(36, 0, 1552, 2, 38), Rule::new(53, 0, 1611, 2, 65535), Rule::new(38, 0, 1662, 3, 40),
-    Rule::new(32, 0, 1720, 1, 65535), Rule::new(41, 0, 1758, 2, 65535), Rule::new(10, 0, 1809, 1, 65535),
-    Rule::new(51, 0, 1842, 1, 65535), Rule::new(11, 0, 1856, 1, 65535), Rule::new(48, 0, 1873, 1, 65535),
-    Rule::new(39, 0, 1910, 3, 65535), Rule::new(15, 0, 1942, 1, 65535), Rule::new(43, 0, 1969, 2, 65535),
-    Rule::new(3, 0, 2008, 1, 65535), Rule::new(5, 0, 2036, 1, 65535),
+    Rule::new(17, 0, 0, 1, 65535), Rule::new(40, 0, 39, 2, 65535), Rule::new(39, 0, 64, 3, 65535),
+    Rule::new(11, 0, 96, 1, 65535), Rule::new(48, 0, 113, 1, 65535), Rule::new(47, 0, 150, 2, 65535),
+    Rule::new(10, 0, 206, 1, 65535), Rule::new(4, 0, 239, 1, 65535), Rule::new(3, 0, 270, 1, 65535),
+    Rule::new(5, 0, 298, 1, 65535), Rule::new(9, 0, 326, 1, 65535), Rule::new(37, 0, 354, 2, 65535),
+    Rule::new(36, 0, 410, 2, 11), Rule::new(53, 0, 469, 2, 65535), Rule::new(38, 0, 520, 3, 13),
+    Rule::new(15, 0, 578, 1, 65535), Rule::new(32, 0, 605, 1, 65535), Rule::new(34, 0, 643, 2, 65535),
+    Rule::new(8, 0, 701, 1, 65535), Rule::new(44, 0, 758, 2, 65535), Rule::new(46, 0, 793, 4, 65535),
+    Rule::new(35, 0, 861, 3, 65535), Rule::new(51, 0, 937, 1, 65535), Rule::new(33, 0, 951, 1, 65535),
+    Rule::new(49, 0, 988, 1, 65535), Rule::new(20, 0, 1001, 2, 65535), Rule::new(22, 0, 1042, 2, 65535),
+    Rule::new(25, 0, 1088, 3, 26), Rule::new(23, 0, 1144, 3, 27), Rule::new(24, 0, 1206, 2, 28),
+    Rule::new(26, 0, 1269, 4, 29), Rule::new(21, 0, 1341, 2, 65535), Rule::new(43, 0, 1393, 2, 65535),
+    Rule::new(2, 0, 1432, 1, 65535), Rule::new(45, 0, 1455, 2, 65535), Rule::new(29, 0, 1506, 1, 65535),
+    Rule::new(28, 0, 1543, 1, 65535), Rule::new(27, 0, 1582, 1, 65535), Rule::new(50, 0, 1617, 1, 65535),
+    Rule::new(1, 0, 1639, 1, 65535), Rule::new(31, 0, 1663, 1, 65535), Rule::new(41, 0, 1698, 2, 65535),
+    Rule::new(52, 0, 1749, 1, 65535), Rule::new(16, 0, 1774, 1, 65535), Rule::new(18, 0, 1798, 1, 65535),
+    Rule::new(19, 0, 1814, 1, 65535), Rule::new(30, 0, 1838, 1, 65535), Rule::new(42, 0, 1859, 3, 65535),
+    Rule::new(13, 0, 1904, 1, 65535), Rule::new(6, 0, 1930, 1, 65535), Rule::new(7, 0, 1959, 1, 65535),
+    Rule::new(12, 0, 2003, 1, 65535), Rule::new(14, 0, 2034, 1, 65535),
 ];
 static WORDINGS: [u8; 2064] = *b"\
+\x26no responders requires headers support\
+\x16No route for account \"\x01\"\
+\x1aUnable to lookup account \"\x03\": \x00\
+\x10Stale Connection\
+\x24Stale Leaf Node Connection - Closing\
 \x2eAccount absent from receive-all-subscriptions-\x08 command\
+\x20Secure Connection - TLS Required\
 \x1eAccount Authentication Expired\
-\x1fAttempt to connect to gateway \"\x12\" using wrong port\
-\x24attempted to connect to gateway port\
-\x26attempted to connect to leaf node port\
-\x22attempted to connect to route port\
-\x16Authentication Timeout\
-\x15Authorization Timeout\
-\x17Authorization Violation\
-\x22cluster name cannot contain spaces\
-\x18cluster name is reserved\
-\x11Connection from \"\x22\" rejected, wanted to connect to \"\x0c\", this is \"\x01\"\
+\x1bUser Authentication Expired\
+\x1bUser Authentication Revoked\
+\x1bFailed Account Registration\
+\x23Rejecting connection from gateway \"\x13\" on the Route port\
+\x23Rejecting connection from gateway \"\x16\" on the leafnode port\
+\x24Rejecting connection, cluster name \"\x0d\" is reserved\
+\x24Rejecting connection, cluster name \"\x12\" does not match \"\x01\"\
+\x1aUnknown Protocol Operation\
+\x25remote leafnode has same cluster name\
 \x37connection rejected since minimum version required is \"\x01\"\
 \x38Connection throttling is active. Please try again later.\
 \x17Connection to gateway \"\x0a\" rejected\
-\x24Duplicate Remote LeafNode Connection\
-\x1bFailed Account Registration\
-\x17invalid client protocol\
-\x17Invalid Publish Subject\
-\x1aInvalid route pool index: \x10 - pool size is \x00\
-\x0fInvalid Subject\
-\x14Invalid Subscription\
+\x11Connection from \"\x22\" rejected, wanted to connect to \"\x0c\", this is \"\x01\"\
 \x24Loop detected for leafnode account=\"\x25\". Delaying attempt to reconnect for \x00\
-\x2bmaximum account active connections exceeded\
-\x1cmaximum connections exceeded\
-\x1dmaximum control line exceeded\
-\x19Maximum Payload Violation\
-\x1emaximum subscriptions exceeded\
-\x26no responders requires headers support\
-\x16No route for account \"\x01\"\
+\x0dSlow Consumer\
+\x24Duplicate Remote LeafNode Connection\
 \x0cParser Error\
 \x26Permissions Violation for Publish to \"\x01\"\
-\x31Permissions Violation for Publish with Reply of \"\x01\"\
 \x2bPermissions Violation for Subscription to \"\x01\"\
 \x2bPermissions Violation for Subscription to \"\x08\" (sid \"\x02\")\
 \x2bPermissions Violation for Subscription to \"\x0f\" using queue \"\x01\"\
 \x2bPermissions Violation for Subscription to \"\x12\", too many tokens\
 \x2bPermissions Violation for Subscription to \"\x0f\" using queue \"\x08\" (sid \"\x02\")\
-\x23Rejecting connection from gateway \"\x13\" on the Route port\
-\x23Rejecting connection from gateway \"\x16\" on the leafnode port\
-\x24Rejecting connection, cluster name \"\x0d\" is reserved\
-\x24Rejecting connection, cluster name \"\x12\" does not match \"\x01\"\
-\x25remote leafnode has same cluster name\
-\x31Route pool index should not be set but is set to \x00\
-\x20Secure Connection - TLS Required\
-\x0dSlow Consumer\
-\x10Stale Connection\
-\x24Stale Leaf Node Connection - Closing\
-\x1aUnable to lookup account \"\x03\": \x00\
-\x1aUnknown Protocol Operation\
+\x31Permissions Violation for Publish with Reply of \"\x01\"\
 \x24unsupported route compression mode \"\x01\"\
-\x1bUser Authentication Expired\
-\x1bUser Authentication Revoked\
+\x16Authentication Timeout\
+\x1fAttempt to connect to gateway \"\x12\" using wrong port\
+\x24attempted to connect to gateway port\
+\x26attempted to connect to leaf node port\
+\x22attempted to connect to route port\
+\x15Authorization Timeout\
+\x17Authorization Violation\
+\x22cluster name cannot contain spaces\
+\x31Route pool index should not be set but is set to \x00\
+\x18cluster name is reserved\
+\x17invalid client protocol\
+\x0fInvalid Subject\
+\x17Invalid Publish Subject\
+\x14Invalid Subscription\
+\x1aInvalid route pool index: \x10 - pool size is \x00\
+\x19Maximum Payload Violation\
+\x1cmaximum connections exceeded\
+\x2bmaximum account active connections exceeded\
+\x1emaximum subscriptions exceeded\
+\x1dmaximum control line exceeded\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 53] = [

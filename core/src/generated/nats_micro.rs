@@ -133,80 +133,82 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 45] = [
-    Edge::new(118, 29, 35, 27, 255), Edge::new(105, 37, 38, 29, 255), Edge::new(53, 12, 16, 11, 255),
-    Edge::new(57, 3, 11, 7, 255), Edge::new(109, 29, 32, 24, 255), Edge::new(0, 0, 1, 65535, 0),
-    Edge::new(57, 17, 20, 14, 255), Edge::new(52, 1, 2, 65535, 1), Edge::new(56, 3, 10, 6, 255),
-    Edge::new(55, 21, 27, 20, 255), Edge::new(54, 3, 9, 5, 255), Edge::new(98, 1, 28, 21, 255),
-    Edge::new(50, 2, 17, 65535, 2), Edge::new(49, 3, 5, 1, 255), Edge::new(49, 21, 23, 16, 255),
-    Edge::new(48, 21, 22, 15, 255), Edge::new(114, 29, 33, 25, 255), Edge::new(48, 3, 4, 0, 255),
-    Edge::new(53, 1, 21, 65535, 2), Edge::new(118, 1, 42, 33, 255), Edge::new(51, 12, 15, 10, 255),
-    Edge::new(51, 17, 19, 13, 255), Edge::new(101, 1, 29, 65535, 3), Edge::new(53, 3, 8, 4, 255),
-    Edge::new(50, 12, 14, 9, 255), Edge::new(99, 29, 31, 23, 255), Edge::new(51, 21, 25, 18, 255),
-    Edge::new(117, 1, 41, 32, 255), Edge::new(51, 3, 6, 2, 255), Edge::new(105, 1, 36, 28, 255),
-    Edge::new(52, 21, 26, 19, 255), Edge::new(114, 1, 40, 31, 255), Edge::new(50, 17, 18, 12, 255),
-    Edge::new(50, 21, 24, 17, 255), Edge::new(49, 2, 12, 65535, 2), Edge::new(48, 2, 3, 65535, 2),
-    Edge::new(109, 1, 37, 65535, 11), Edge::new(48, 12, 13, 8, 255), Edge::new(111, 37, 39, 30, 255),
-    Edge::new(115, 29, 34, 26, 255), Edge::new(52, 3, 7, 3, 255), Edge::new(97, 29, 30, 22, 255), Edge::EMPTY,
-    Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 50] = [
+    Edge::new(49, 14, 18, 10, 255), Edge::new(52, 1, 20, 65535, 0), Edge::new(50, 14, 19, 11, 255),
+    Edge::new(0, 0, 1, 65535, 2), Edge::new(48, 29, 30, 19, 255), Edge::new(56, 1, 28, 18, 255),
+    Edge::new(111, 33, 35, 23, 255), Edge::new(48, 23, 24, 14, 255), Edge::new(48, 3, 4, 0, 255),
+    Edge::new(49, 10, 12, 6, 255), Edge::new(118, 37, 43, 30, 255), Edge::new(49, 3, 5, 1, 255),
+    Edge::new(48, 14, 15, 65535, 0), Edge::new(52, 20, 21, 12, 255), Edge::new(50, 10, 13, 7, 255),
+    Edge::new(108, 1, 36, 24, 255), Edge::new(109, 37, 40, 27, 255), Edge::new(51, 1, 14, 65535, 1),
+    Edge::new(53, 1, 23, 65535, 1), Edge::new(53, 7, 9, 4, 255), Edge::new(57, 1, 29, 65535, 1),
+    Edge::new(52, 2, 3, 65535, 1), Edge::new(49, 23, 25, 15, 255), Edge::new(54, 1, 26, 16, 255),
+    Edge::new(48, 10, 11, 5, 255), Edge::new(116, 1, 45, 65535, 0), Edge::new(53, 15, 17, 9, 255),
+    Edge::new(105, 45, 46, 32, 255), Edge::new(50, 29, 31, 20, 255), Edge::new(53, 2, 6, 2, 255),
+    Edge::new(48, 1, 2, 65535, 0), Edge::new(105, 33, 34, 22, 255), Edge::new(97, 37, 38, 25, 255),
+    Edge::new(49, 1, 7, 65535, 0), Edge::new(50, 1, 10, 65535, 1), Edge::new(97, 1, 32, 21, 255),
+    Edge::new(115, 37, 42, 29, 255), Edge::new(55, 1, 27, 17, 255), Edge::new(115, 1, 44, 31, 255),
+    Edge::new(99, 37, 39, 26, 255), Edge::new(52, 15, 16, 8, 255), Edge::new(52, 7, 8, 3, 255),
+    Edge::new(99, 1, 33, 65535, 11), Edge::new(53, 20, 22, 13, 255), Edge::new(114, 45, 47, 33, 255),
+    Edge::new(114, 37, 41, 28, 255), Edge::new(114, 1, 37, 65535, 3), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-static EDGE_DISPLACEMENTS: [u16; 32] = [
-    5, 0, 0, 0, 65529, 65533, 65518, 7, 0, 11, 0, 7, 65534, 65534, 0, 11, 8, 19, 0, 18, 65528, 16, 15, 0, 12, 65532,
-    0, 26, 2, 0, 36, 0,
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    3, 8, 0, 0, 0, 65532, 65533, 0, 65534, 0, 2, 0, 23, 24, 0, 65529, 65526, 21, 0, 21, 1, 0, 14, 0, 0, 19, 0, 0, 5,
+    0, 7, 22, 0, 0, 0, 0, 29, 34, 32, 41, 65535, 0, 0, 25, 32, 0, 18, 0, 12, 11, 0, 0, 0, 33, 42, 2, 0, 0, 0, 0, 31,
+    0, 0, 0,
 ];
 static WORDED_ROWS: [Rule; 34] = [
-    Rule::new(400, 0, 0, 1, 65535), Rule::new(401, 0, 4, 1, 65535), Rule::new(403, 0, 8, 1, 65535),
-    Rule::new(404, 0, 12, 1, 65535), Rule::new(405, 0, 16, 1, 65535), Rule::new(406, 0, 20, 1, 65535),
-    Rule::new(408, 0, 24, 1, 65535), Rule::new(409, 0, 28, 1, 65535), Rule::new(410, 0, 32, 1, 65535),
-    Rule::new(412, 0, 36, 1, 65535), Rule::new(413, 0, 40, 1, 65535), Rule::new(415, 0, 44, 1, 65535),
-    Rule::new(422, 0, 48, 1, 65535), Rule::new(423, 0, 52, 1, 65535), Rule::new(429, 0, 56, 1, 65535),
-    Rule::new(500, 0, 60, 1, 65535), Rule::new(501, 0, 64, 1, 65535), Rule::new(502, 0, 68, 1, 65535),
-    Rule::new(503, 0, 72, 1, 65535), Rule::new(504, 0, 76, 1, 65535), Rule::new(507, 0, 80, 1, 65535),
-    Rule::new(5, 0, 84, 1, 65535), Rule::new(8, 0, 105, 1, 65535), Rule::new(9, 0, 120, 1, 65535),
-    Rule::new(7, 0, 140, 1, 65535), Rule::new(6, 0, 159, 1, 65535), Rule::new(11, 0, 170, 1, 65535),
-    Rule::new(10, 0, 193, 1, 65535), Rule::new(4, 0, 213, 1, 65535), Rule::new(13, 0, 228, 1, 65535),
-    Rule::new(12, 0, 250, 1, 65535), Rule::new(3, 0, 273, 1, 65535), Rule::new(2, 0, 286, 1, 65535),
-    Rule::new(1, 0, 299, 1, 65535),
+    Rule::new(400, 0, 0, 1, 65535), Rule::new(410, 0, 4, 1, 65535), Rule::new(500, 0, 8, 1, 65535),
+    Rule::new(401, 0, 12, 1, 65535), Rule::new(501, 0, 16, 1, 65535), Rule::new(502, 0, 20, 1, 65535),
+    Rule::new(412, 0, 24, 1, 65535), Rule::new(422, 0, 28, 1, 65535), Rule::new(403, 0, 32, 1, 65535),
+    Rule::new(503, 0, 36, 1, 65535), Rule::new(413, 0, 40, 1, 65535), Rule::new(423, 0, 44, 1, 65535),
+    Rule::new(404, 0, 48, 1, 65535), Rule::new(504, 0, 52, 1, 65535), Rule::new(405, 0, 56, 1, 65535),
+    Rule::new(415, 0, 60, 1, 65535), Rule::new(406, 0, 64, 1, 65535), Rule::new(507, 0, 68, 1, 65535),
+    Rule::new(408, 0, 72, 1, 65535), Rule::new(409, 0, 76, 1, 65535), Rule::new(429, 0, 80, 1, 65535),
+    Rule::new(2, 0, 84, 1, 65535), Rule::new(13, 0, 97, 1, 65535), Rule::new(12, 0, 119, 1, 65535),
+    Rule::new(1, 0, 142, 1, 65535), Rule::new(8, 0, 159, 1, 65535), Rule::new(9, 0, 174, 1, 65535),
+    Rule::new(7, 0, 194, 1, 65535), Rule::new(6, 0, 213, 1, 65535), Rule::new(11, 0, 224, 1, 65535),
+    Rule::new(10, 0, 247, 1, 65535), Rule::new(5, 0, 267, 1, 65535), Rule::new(4, 0, 288, 1, 65535),
+    Rule::new(3, 0, 303, 1, 65535),
 ];
 static WORDINGS: [u8; 316] = *b"\
 \x03400\
-\x03401\
-\x03403\
-\x03404\
-\x03405\
-\x03406\
-\x03408\
-\x03409\
 \x03410\
-\x03412\
-\x03413\
-\x03415\
-\x03422\
-\x03423\
-\x03429\
 \x03500\
+\x03401\
 \x03501\
 \x03502\
+\x03412\
+\x03422\
+\x03403\
 \x03503\
+\x03413\
+\x03423\
+\x03404\
 \x03504\
+\x03405\
+\x03415\
+\x03406\
 \x03507\
-\x14BUSINESS_LOGIC_ERROR\
+\x03408\
+\x03409\
+\x03429\
+\x0cUNAUTHORIZED\
+\x15micro_ErrorInvalidArg\
+\x16micro_ErrorOutOfMemory\
+\x10VALIDATION_ERROR\
 \x0eErrArgRequired\
 \x13ErrConfigValidation\
 \x12ErrMarshalResponse\
 \x0aErrRespond\
 \x16ErrServiceNameRequired\
 \x13ErrVerbNotSupported\
+\x14BUSINESS_LOGIC_ERROR\
 \x0eINTERNAL_ERROR\
-\x15micro_ErrorInvalidArg\
-\x16micro_ErrorOutOfMemory\
 \x0cRATE_LIMITED\
-\x0cUNAUTHORIZED\
-\x10VALIDATION_ERROR\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 34] = [

@@ -107,45 +107,44 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x6d4b2611beb6861, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 58] = [
-    Edge::new(115, 33, 48, 33, 255), Edge::new(109, 33, 47, 32, 255), Edge::new(111, 7, 8, 5, 255),
-    Edge::new(408, 0, 18, 65535, 0), Edge::new(109, 10, 12, 8, 255), Edge::new(100, 35, 36, 23, 255),
-    Edge::new(101, 33, 39, 65535, 12), Edge::new(400, 0, 5, 3, 14), Edge::new(105, 25, 27, 18, 255),
-    Edge::new(101, 18, 20, 13, 255), Edge::new(99, 33, 35, 65535, 9), Edge::new(109, 35, 38, 25, 255),
-    Edge::new(102, 25, 26, 17, 255), Edge::new(409, 0, 33, 65535, 0), Edge::new(109, 13, 14, 9, 255),
-    Edge::new(105, 1, 3, 1, 255), Edge::new(412, 0, 49, 34, 255), Edge::new(105, 18, 21, 14, 255),
-    Edge::new(204, 0, 4, 2, 255), Edge::new(97, 39, 40, 26, 255), Edge::new(110, 5, 7, 3, 20),
-    Edge::new(116, 29, 31, 20, 255), Edge::new(99, 29, 30, 19, 255), Edge::new(108, 33, 46, 31, 255),
-    Edge::new(101, 41, 43, 28, 255), Edge::new(114, 18, 28, 65535, 7), Edge::new(429, 0, 54, 38, 255),
-    Edge::new(109, 18, 22, 65535, 1), Edge::new(103, 10, 11, 7, 255), Edge::new(101, 22, 24, 16, 255),
-    Edge::new(112, 7, 9, 6, 255), Edge::new(32, 28, 29, 65535, 8), Edge::new(413, 0, 50, 35, 255),
-    Edge::new(100, 0, 1, 65535, 0), Edge::new(105, 35, 37, 24, 255), Edge::new(105, 5, 6, 4, 255),
-    Edge::new(423, 0, 51, 65535, 5), Edge::new(110, 13, 15, 65535, 3), Edge::new(98, 18, 19, 12, 255),
-    Edge::new(102, 1, 2, 0, 255), Edge::new(112, 51, 52, 36, 255), Edge::new(404, 0, 13, 65535, 0),
-    Edge::new(112, 5, 10, 3, 23), Edge::new(109, 41, 44, 29, 255), Edge::new(109, 15, 16, 10, 255),
-    Edge::new(114, 39, 41, 65535, 19), Edge::new(503, 0, 55, 39, 255), Edge::new(97, 22, 23, 15, 255),
-    Edge::new(119, 51, 53, 37, 255), Edge::new(114, 15, 17, 11, 255), Edge::new(110, 18, 25, 65535, 3),
-    Edge::new(119, 39, 45, 30, 255), Edge::new(98, 41, 42, 27, 255), Edge::new(98, 33, 34, 22, 255),
-    Edge::new(115, 28, 32, 21, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 54] = [
+    Edge::new(111, 7, 8, 5, 255), Edge::new(108, 35, 36, 26, 255), Edge::new(99, 17, 21, 14, 255),
+    Edge::new(114, 13, 15, 10, 255), Edge::new(109, 38, 41, 30, 255), Edge::new(100, 17, 22, 15, 255),
+    Edge::new(101, 30, 32, 23, 255), Edge::new(105, 1, 3, 1, 255), Edge::new(120, 30, 44, 33, 255),
+    Edge::new(412, 0, 45, 34, 255), Edge::new(115, 35, 37, 27, 255), Edge::new(115, 13, 16, 11, 255),
+    Edge::new(105, 30, 33, 24, 255), Edge::new(119, 47, 49, 37, 255), Edge::new(109, 10, 12, 8, 255),
+    Edge::new(109, 13, 14, 9, 255), Edge::new(204, 0, 4, 2, 255), Edge::new(114, 18, 20, 13, 255),
+    Edge::new(105, 18, 19, 12, 255), Edge::new(116, 17, 29, 21, 255), Edge::new(110, 5, 7, 3, 20),
+    Edge::new(103, 10, 11, 7, 255), Edge::new(100, 0, 1, 65535, 0), Edge::new(114, 17, 27, 19, 255),
+    Edge::new(101, 17, 23, 65535, 0), Edge::new(98, 23, 24, 16, 255), Edge::new(107, 30, 34, 25, 255),
+    Edge::new(429, 0, 50, 38, 255), Edge::new(408, 0, 17, 65535, 8), Edge::new(503, 0, 51, 39, 255),
+    Edge::new(400, 0, 5, 3, 14), Edge::new(32, 17, 18, 65535, 0), Edge::new(413, 0, 46, 35, 255),
+    Edge::new(113, 17, 26, 18, 255), Edge::new(101, 38, 40, 29, 255), Edge::new(102, 1, 2, 0, 255),
+    Edge::new(105, 5, 6, 4, 255), Edge::new(110, 23, 25, 17, 255), Edge::new(423, 0, 47, 65535, 5),
+    Edge::new(98, 38, 39, 28, 255), Edge::new(115, 17, 28, 20, 255), Edge::new(112, 47, 48, 36, 255),
+    Edge::new(116, 30, 43, 32, 255), Edge::new(404, 0, 13, 65535, 3), Edge::new(112, 7, 9, 6, 255),
+    Edge::new(112, 5, 10, 3, 23), Edge::new(100, 30, 31, 22, 255), Edge::new(113, 30, 38, 65535, 19),
+    Edge::new(409, 0, 30, 65535, 14), Edge::new(110, 30, 35, 65535, 0), Edge::new(115, 30, 42, 31, 255), Edge::EMPTY,
+    Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    0, 0, 0, 0, 0, 1, 0, 7, 0, 0, 1, 0, 0, 65521, 0, 30, 0, 0, 14, 0, 6, 65527, 0, 0, 5, 5, 0, 35, 32, 0, 65527, 0, 0,
-    10, 10, 0, 0, 18, 65529, 0, 8, 0, 0, 13, 4, 26, 0, 0, 19, 65521, 0, 12, 22, 2, 32, 21, 24, 39, 28, 36, 38, 21, 30,
-    54,
+    20, 0, 65532, 0, 0, 65535, 0, 0, 1, 1, 26, 0, 0, 8, 11, 30, 65515, 0, 27, 0, 21, 1, 0, 0, 6, 65533, 14, 37, 0, 39,
+    65527, 0, 0, 15, 6, 0, 0, 39, 39, 0, 1, 0, 0, 15, 18, 29, 35, 0, 24, 20, 0, 1, 0, 3, 0, 4, 0, 39, 65528, 0, 0, 0,
+    0, 40,
 ];
 static WORDED_ROWS: [Rule; 40] = [
     Rule::new(100, 2, 0, 1, 65535), Rule::new(100, 1, 20, 1, 65535), Rule::new(204, 1, 35, 1, 65535),
     Rule::new(400, 1, 39, 2, 65535), Rule::new(400, 2, 55, 1, 3), Rule::new(400, 3, 92, 1, 3),
     Rule::new(400, 4, 139, 1, 3), Rule::new(400, 5, 191, 1, 3), Rule::new(400, 6, 228, 1, 3),
-    Rule::new(404, 2, 275, 1, 65535), Rule::new(404, 1, 293, 1, 65535), Rule::new(404, 3, 305, 1, 65535),
-    Rule::new(408, 4, 316, 1, 65535), Rule::new(408, 5, 328, 1, 65535), Rule::new(408, 3, 342, 1, 65535),
-    Rule::new(408, 6, 359, 1, 65535), Rule::new(408, 10, 377, 1, 65535), Rule::new(408, 8, 407, 1, 65535),
-    Rule::new(408, 7, 424, 1, 65535), Rule::new(408, 9, 436, 1, 65535), Rule::new(408, 1, 453, 1, 65535),
-    Rule::new(408, 2, 469, 1, 65535), Rule::new(409, 8, 486, 1, 65535), Rule::new(409, 2, 502, 1, 65535),
-    Rule::new(409, 1, 519, 1, 65535), Rule::new(409, 11, 542, 1, 65535), Rule::new(409, 12, 561, 1, 65535),
-    Rule::new(409, 3, 584, 2, 65535), Rule::new(409, 4, 614, 2, 65535), Rule::new(409, 5, 646, 2, 65535),
-    Rule::new(409, 6, 679, 1, 65535), Rule::new(409, 9, 699, 1, 65535), Rule::new(409, 7, 717, 1, 65535),
-    Rule::new(409, 10, 747, 1, 65535), Rule::new(412, 1, 763, 1, 65535), Rule::new(413, 1, 782, 1, 65535),
+    Rule::new(404, 1, 275, 1, 65535), Rule::new(404, 3, 287, 1, 65535), Rule::new(404, 2, 298, 1, 65535),
+    Rule::new(408, 3, 316, 1, 65535), Rule::new(408, 2, 333, 1, 65535), Rule::new(408, 9, 350, 1, 65535),
+    Rule::new(408, 6, 367, 1, 65535), Rule::new(408, 4, 385, 1, 65535), Rule::new(408, 7, 397, 1, 65535),
+    Rule::new(408, 5, 409, 1, 65535), Rule::new(408, 8, 423, 1, 65535), Rule::new(408, 10, 440, 1, 65535),
+    Rule::new(408, 1, 470, 1, 65535), Rule::new(409, 8, 486, 1, 65535), Rule::new(409, 2, 502, 1, 65535),
+    Rule::new(409, 6, 519, 1, 65535), Rule::new(409, 12, 539, 1, 65535), Rule::new(409, 9, 562, 1, 65535),
+    Rule::new(409, 10, 580, 1, 65535), Rule::new(409, 3, 596, 2, 65535), Rule::new(409, 4, 626, 2, 65535),
+    Rule::new(409, 5, 658, 2, 65535), Rule::new(409, 1, 691, 1, 65535), Rule::new(409, 11, 714, 1, 65535),
+    Rule::new(409, 7, 733, 1, 65535), Rule::new(412, 1, 763, 1, 65535), Rule::new(413, 1, 782, 1, 65535),
     Rule::new(423, 1, 799, 1, 65535), Rule::new(423, 2, 820, 1, 65535), Rule::new(429, 1, 838, 1, 65535),
     Rule::new(503, 1, 856, 1, 65535),
 ];
@@ -159,31 +158,31 @@ static WORDINGS: [u8; 885] = *b"\
 \x33Bad Request - Not a Pinned Client Priority consumer\
 \x24Bad Request - Priority Group missing\
 \x2eBad Request - Priority must be between 0 and 9\
-\x11Message Not Found\
 \x0bNo Messages\
 \x0aNo Results\
-\x0bBad Request\
-\x0dEmpty Request\
+\x11Message Not Found\
 \x10Interest Expired\
-\x11Malformed Request\
-\x1dMessage Size Exceeds MaxBytes\
-\x10No Flow Response\
-\x0bNo Interest\
-\x10Request Canceled\
-\x0fRequest Timeout\
 \x10Requests Pending\
+\x10Request Canceled\
+\x11Malformed Request\
+\x0bBad Request\
+\x0bNo Interest\
+\x0dEmpty Request\
+\x10No Flow Response\
+\x1dMessage Size Exceeds MaxBytes\
+\x0fRequest Timeout\
 \x0fBatch Completed\
 \x10Consumer Deleted\
-\x16Consumer is push based\
-\x12Consumer Migration\
+\x13Exceeded MaxWaiting\
 \x16Exceeded MaxAckPending\
+\x11Leadership Change\
+\x0fServer Shutdown\
 \x1cExceeded MaxRequestBatch of \x00\
 \x1eExceeded MaxRequestExpires of \x00\
 \x1fExceeded MaxRequestMaxBytes of \x00\
-\x13Exceeded MaxWaiting\
-\x11Leadership Change\
+\x16Consumer is push based\
+\x12Consumer Migration\
 \x1dMessage Size Exceeds MaxBytes\
-\x0fServer Shutdown\
 \x12Required Api Level\
 \x10Too Many Results\
 \x14Nats-Pin-Id mismatch\

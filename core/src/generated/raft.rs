@@ -96,58 +96,57 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 38] = [
-    Edge::new(116, 9, 13, 8, 255), Edge::new(105, 1, 6, 65535, 1), Edge::new(0, 0, 1, 65535, 0),
-    Edge::new(112, 14, 15, 65535, 13), Edge::new(99, 10, 12, 7, 255), Edge::new(110, 1, 9, 65535, 2),
-    Edge::new(111, 20, 22, 14, 255), Edge::new(115, 27, 31, 65535, 10), Edge::new(121, 23, 35, 22, 255),
-    Edge::new(114, 24, 34, 21, 255), Edge::new(101, 1, 5, 3, 255), Edge::new(104, 24, 26, 16, 255),
-    Edge::new(32, 9, 10, 65535, 3), Edge::new(117, 14, 18, 11, 255), Edge::new(47, 6, 7, 4, 255),
-    Edge::new(101, 23, 24, 65535, 7), Edge::new(105, 28, 30, 18, 255), Edge::new(39, 15, 16, 9, 255),
-    Edge::new(97, 28, 29, 17, 255), Edge::new(97, 24, 25, 15, 255), Edge::new(114, 1, 20, 65535, 10),
-    Edge::new(98, 1, 3, 1, 255), Edge::new(110, 31, 32, 19, 255), Edge::new(110, 6, 8, 5, 255),
-    Edge::new(111, 1, 14, 65535, 1), Edge::new(100, 27, 28, 65535, 10), Edge::new(100, 1, 4, 2, 255),
-    Edge::new(115, 31, 33, 20, 255), Edge::new(105, 24, 27, 65535, 8), Edge::new(97, 1, 2, 0, 255),
-    Edge::new(115, 1, 23, 65535, 1), Edge::new(97, 20, 21, 13, 255), Edge::new(99, 15, 17, 10, 255),
-    Edge::new(97, 10, 11, 6, 255), Edge::new(112, 1, 19, 12, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 32] = [
+    Edge::new(0, 0, 1, 65535, 8), Edge::new(111, 1, 18, 13, 255), Edge::new(115, 22, 24, 17, 255),
+    Edge::new(100, 7, 9, 5, 255), Edge::new(110, 25, 26, 18, 255), Edge::new(100, 1, 7, 65535, 10),
+    Edge::new(101, 1, 13, 9, 255), Edge::new(114, 1, 22, 65535, 0), Edge::new(103, 1, 14, 10, 255),
+    Edge::new(116, 7, 12, 8, 255), Edge::new(116, 1, 29, 21, 255), Edge::new(97, 2, 3, 0, 255),
+    Edge::new(32, 1, 2, 65535, 10), Edge::new(105, 19, 21, 15, 255), Edge::new(105, 7, 10, 6, 255),
+    Edge::new(114, 7, 11, 7, 255), Edge::new(97, 1, 5, 2, 255), Edge::new(98, 19, 20, 14, 255),
+    Edge::new(110, 1, 15, 65535, 13), Edge::new(115, 25, 27, 19, 255), Edge::new(39, 15, 16, 11, 255),
+    Edge::new(115, 1, 25, 65535, 10), Edge::new(111, 2, 4, 1, 255), Edge::new(99, 15, 17, 12, 255),
+    Edge::new(116, 25, 28, 20, 255), Edge::new(99, 1, 6, 3, 255), Edge::new(112, 1, 19, 65535, 0),
+    Edge::new(117, 1, 30, 22, 255), Edge::new(105, 22, 23, 16, 255), Edge::EMPTY, Edge::EMPTY,
+    Edge::new(97, 7, 8, 4, 255),
 ];
 static EDGE_DISPLACEMENTS: [u16; 32] = [
-    2, 0, 65534, 21, 0, 65526, 65528, 13, 0, 16, 0, 0, 65527, 0, 65535, 65532, 0, 65524, 21, 0, 9, 0, 6, 0, 0, 0, 15,
-    65533, 18, 6, 5, 0,
+    0, 0, 0, 65534, 65521, 9, 8, 0, 8, 65531, 9, 6, 0, 3, 65522, 9, 18, 65527, 12, 65534, 0, 8, 65534, 0, 0, 65535,
+    25, 0, 0, 2, 65528, 0,
 ];
 static WORDED_ROWS: [Rule; 23] = [
-    Rule::new(11, 0, 0, 1, 65535), Rule::new(10, 0, 46, 1, 65535), Rule::new(15, 0, 83, 1, 65535),
-    Rule::new(6, 0, 99, 1, 65535), Rule::new(18, 0, 125, 1, 65535), Rule::new(20, 0, 135, 1, 65535),
-    Rule::new(21, 0, 153, 1, 65535), Rule::new(16, 0, 175, 1, 65535), Rule::new(22, 0, 216, 1, 65535),
-    Rule::new(17, 0, 238, 1, 65535), Rule::new(13, 0, 280, 1, 65535), Rule::new(1, 0, 299, 1, 65535),
-    Rule::new(12, 0, 313, 1, 65535), Rule::new(14, 0, 341, 1, 65535), Rule::new(19, 0, 364, 1, 65535),
-    Rule::new(4, 0, 383, 1, 65535), Rule::new(8, 0, 413, 1, 65535), Rule::new(3, 0, 440, 1, 65535),
-    Rule::new(2, 0, 465, 1, 65535), Rule::new(7, 0, 488, 1, 65535), Rule::new(9, 0, 513, 1, 65535),
-    Rule::new(5, 0, 537, 1, 65535), Rule::new(23, 0, 562, 1, 65535),
+    Rule::new(14, 0, 0, 1, 65535), Rule::new(19, 0, 23, 1, 65535), Rule::new(8, 0, 42, 1, 65535),
+    Rule::new(16, 0, 69, 1, 65535), Rule::new(3, 0, 110, 1, 65535), Rule::new(12, 0, 135, 1, 65535),
+    Rule::new(2, 0, 163, 1, 65535), Rule::new(4, 0, 186, 1, 65535), Rule::new(6, 0, 216, 1, 65535),
+    Rule::new(1, 0, 242, 1, 65535), Rule::new(22, 0, 256, 1, 65535), Rule::new(17, 0, 278, 1, 65535),
+    Rule::new(13, 0, 320, 1, 65535), Rule::new(5, 0, 339, 1, 65535), Rule::new(10, 0, 364, 1, 65535),
+    Rule::new(20, 0, 401, 1, 65535), Rule::new(18, 0, 419, 1, 65535), Rule::new(23, 0, 429, 1, 65535),
+    Rule::new(7, 0, 466, 1, 65535), Rule::new(9, 0, 491, 1, 65535), Rule::new(21, 0, 515, 1, 65535),
+    Rule::new(15, 0, 537, 1, 65535), Rule::new(11, 0, 553, 1, 65535),
 ];
 static WORDINGS: [u8; 599] = *b"\
-\x2da configuration change is already in progress\
-\x24bootstrap only works on new clusters\
-\x0fdata is too big\
-\x19encoded data is malformed\
-\x09I/O error\
-\x11Invalid parameter\
-\x15No access to resource\
+\x16resource name too long\
+\x12Resource not found\
+\x1aserver has lost leadership\
 \x28no connection to remote server available\
+\x18server ID already in use\
+\x1bpersisted data is corrupted\
+\x16server ID is not valid\
+\x1dserver address already in use\
+\x19encoded data is malformed\
+\x0dout of memory\
 \x15Not enough disk space\
 \x29operation can\'t be performed at this time\
 \x12operation canceled\
-\x0dout of memory\
-\x1bpersisted data is corrupted\
-\x16resource name too long\
-\x12Resource not found\
-\x1dserver address already in use\
-\x1aserver has lost leadership\
-\x18server ID already in use\
-\x16server ID is not valid\
+\x18server role is not valid\
+\x24bootstrap only works on new clusters\
+\x11Invalid parameter\
+\x09I/O error\
+\x24System or raft limit met or exceeded\
 \x18server is not the leader\
 \x17server is shutting down\
-\x18server role is not valid\
-\x24System or raft limit met or exceeded\
+\x15No access to resource\
+\x0fdata is too big\
+\x2da configuration change is already in progress\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,

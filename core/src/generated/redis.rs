@@ -148,90 +148,79 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 95] = [
-    Edge::new(118, 55, 57, 47, 255), Edge::new(118, 26, 29, 12, 12), Edge::new(98, 18, 19, 17, 255),
-    Edge::new(102, 12, 25, 22, 255), Edge::new(99, 26, 27, 23, 255), Edge::new(98, 1, 3, 65535, 4),
-    Edge::new(32, 47, 48, 39, 255), Edge::new(115, 64, 76, 65535, 3), Edge::new(110, 54, 55, 65535, 2),
-    Edge::new(117, 76, 78, 74, 255), Edge::new(116, 1, 85, 84, 255), Edge::new(110, 1, 64, 65535, 2),
-    Edge::new(116, 89, 91, 91, 255), Edge::new(114, 22, 23, 20, 255), Edge::new(98, 12, 14, 12, 15),
-    Edge::new(105, 12, 26, 12, 6), Edge::new(118, 12, 47, 12, 18), Edge::new(101, 12, 22, 12, 5),
-    Edge::new(110, 74, 75, 70, 255), Edge::new(104, 41, 43, 35, 255), Edge::new(99, 37, 38, 31, 255),
-    Edge::new(100, 1, 10, 11, 255), Edge::new(114, 64, 74, 69, 11), Edge::new(103, 64, 66, 65535, 3),
-    Edge::new(112, 89, 90, 90, 255), Edge::new(110, 47, 49, 40, 255), Edge::new(99, 12, 17, 16, 255),
-    Edge::new(115, 12, 37, 12, 5), Edge::new(117, 18, 21, 19, 255), Edge::new(116, 64, 79, 76, 255),
-    Edge::new(112, 64, 70, 65535, 3), Edge::new(115, 14, 16, 15, 255), Edge::new(99, 44, 45, 37, 255),
-    Edge::new(111, 1, 80, 77, 255), Edge::new(110, 12, 35, 29, 255), Edge::new(100, 81, 84, 82, 255),
-    Edge::new(113, 64, 73, 67, 255), Edge::new(114, 50, 52, 42, 255), Edge::new(97, 50, 51, 41, 255),
-    Edge::new(112, 29, 31, 26, 255), Edge::new(111, 60, 63, 55, 255), Edge::new(105, 60, 62, 53, 255),
-    Edge::new(114, 66, 68, 60, 255), Edge::new(108, 1, 59, 50, 255), Edge::new(99, 1, 7, 65535, 1),
-    Edge::new(114, 7, 9, 9, 255), Edge::new(105, 1, 54, 65535, 1), Edge::new(97, 64, 65, 57, 255),
-    Edge::new(97, 81, 82, 79, 9), Edge::new(100, 26, 28, 24, 255), Edge::new(116, 37, 39, 32, 255),
-    Edge::new(121, 37, 40, 33, 255), Edge::new(121, 82, 83, 80, 255), Edge::new(107, 3, 6, 5, 255),
-    Edge::new(101, 1, 11, 65535, 1), Edge::new(105, 18, 20, 18, 255), Edge::new(115, 44, 46, 38, 255),
-    Edge::new(0, 0, 1, 65535, 0), Edge::new(114, 1, 81, 65535, 2), Edge::new(32, 3, 4, 3, 255),
-    Edge::new(101, 29, 30, 25, 255), Edge::new(108, 7, 8, 7, 255), Edge::new(117, 12, 44, 12, 12),
-    Edge::new(98, 86, 87, 86, 255), Edge::new(97, 12, 13, 13, 255), Edge::new(116, 12, 41, 12, 5),
-    Edge::new(120, 22, 24, 21, 255), Edge::new(119, 1, 89, 65535, 5), Edge::new(114, 11, 12, 12, 4),
-    Edge::new(109, 64, 69, 62, 255), Edge::new(117, 32, 34, 28, 255), Edge::new(103, 3, 5, 4, 255),
-    Edge::new(100, 12, 18, 12, 5), Edge::new(109, 12, 32, 12, 5), Edge::new(120, 11, 53, 44, 255),
-    Edge::new(101, 70, 71, 63, 255), Edge::new(114, 70, 72, 65, 255), Edge::new(117, 1, 86, 65535, 2),
-    Edge::new(97, 1, 2, 1, 255), Edge::new(97, 41, 42, 34, 255), Edge::new(111, 66, 67, 59, 255),
-    Edge::new(99, 76, 77, 72, 255), Edge::new(111, 54, 58, 48, 255), Edge::new(109, 1, 60, 65535, 1),
-    Edge::new(107, 86, 88, 88, 255), Edge::new(97, 14, 15, 14, 255), Edge::new(97, 32, 33, 27, 255),
-    Edge::new(97, 60, 61, 52, 255), Edge::new(119, 12, 50, 12, 5), Edge::new(112, 12, 36, 30, 255),
-    Edge::new(112, 55, 56, 46, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 92] = [
+    Edge::new(108, 77, 78, 77, 255), Edge::new(98, 1, 49, 40, 255), Edge::new(121, 1, 85, 65535, 4),
+    Edge::new(109, 4, 23, 2, 5), Edge::new(32, 1, 2, 65535, 0), Edge::new(101, 50, 51, 42, 255),
+    Edge::new(105, 45, 46, 34, 255), Edge::new(114, 54, 56, 49, 9), Edge::new(107, 85, 88, 91, 255),
+    Edge::new(100, 1, 54, 65535, 0), Edge::new(114, 14, 15, 10, 255), Edge::new(97, 4, 5, 3, 255),
+    Edge::new(115, 18, 22, 16, 255), Edge::new(101, 4, 14, 2, 5), Edge::new(115, 6, 8, 5, 255),
+    Edge::new(111, 1, 71, 69, 255), Edge::new(113, 81, 83, 85, 255), Edge::new(99, 4, 9, 6, 255),
+    Edge::new(115, 4, 28, 2, 5), Edge::new(109, 50, 52, 43, 255), Edge::new(99, 28, 29, 21, 255),
+    Edge::new(117, 10, 13, 9, 255), Edge::new(32, 85, 86, 89, 255), Edge::new(120, 14, 16, 11, 255),
+    Edge::new(114, 58, 60, 53, 11), Edge::new(110, 45, 47, 36, 255), Edge::new(117, 4, 35, 2, 12),
+    Edge::new(114, 18, 21, 15, 255), Edge::new(110, 1, 68, 65535, 5), Edge::new(114, 1, 72, 65535, 5),
+    Edge::new(100, 63, 64, 58, 255), Edge::new(111, 2, 44, 33, 255), Edge::new(119, 4, 41, 2, 5),
+    Edge::new(97, 2, 3, 1, 255), Edge::new(32, 72, 73, 70, 255), Edge::new(101, 2, 4, 2, 4),
+    Edge::new(121, 56, 57, 50, 255), Edge::new(112, 58, 59, 51, 255), Edge::new(98, 10, 11, 7, 255),
+    Edge::new(99, 1, 50, 65535, 0), Edge::new(116, 45, 48, 38, 255), Edge::new(112, 68, 69, 66, 255),
+    Edge::new(117, 23, 25, 18, 255), Edge::new(114, 77, 79, 79, 255), Edge::new(97, 81, 82, 83, 255),
+    Edge::new(115, 81, 84, 87, 255), Edge::new(114, 63, 65, 60, 255), Edge::new(105, 18, 20, 14, 255),
+    Edge::new(110, 38, 40, 30, 255), Edge::new(105, 1, 63, 65535, 0), Edge::new(100, 4, 10, 2, 5),
+    Edge::new(105, 10, 12, 8, 255), Edge::new(115, 1, 77, 65535, 1), Edge::new(97, 32, 33, 24, 255),
+    Edge::new(108, 54, 55, 47, 255), Edge::new(116, 4, 32, 2, 5), Edge::new(101, 1, 58, 65535, 2),
+    Edge::new(117, 72, 76, 75, 255), Edge::new(102, 4, 17, 12, 255), Edge::new(97, 6, 7, 4, 255),
+    Edge::new(104, 32, 34, 25, 255), Edge::new(0, 0, 1, 65535, 3), Edge::new(116, 1, 80, 81, 255),
+    Edge::new(112, 4, 27, 20, 255), Edge::new(108, 1, 67, 64, 255), Edge::new(97, 41, 42, 31, 255),
+    Edge::new(97, 23, 24, 17, 255), Edge::new(97, 1, 45, 65535, 0), Edge::new(103, 72, 74, 72, 255),
+    Edge::new(116, 72, 75, 74, 255), Edge::new(115, 35, 37, 28, 255), Edge::new(105, 4, 18, 2, 15),
+    Edge::new(118, 4, 38, 2, 18), Edge::new(116, 68, 70, 67, 255), Edge::new(98, 4, 6, 2, 15),
+    Edge::new(99, 35, 36, 27, 255), Edge::new(116, 28, 30, 22, 255), Edge::new(32, 38, 39, 29, 255),
+    Edge::new(121, 28, 31, 23, 255), Edge::new(103, 85, 87, 90, 255), Edge::new(118, 58, 62, 56, 255),
+    Edge::new(117, 63, 66, 62, 255), Edge::new(117, 1, 81, 65535, 2), Edge::new(110, 60, 61, 54, 255),
+    Edge::new(110, 50, 53, 45, 255), Edge::new(110, 4, 26, 19, 255), Edge::new(102, 18, 19, 13, 255),
+    Edge::new(114, 41, 43, 32, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    57, 5, 65529, 65526, 44, 65515, 0, 0, 30, 0, 24, 35, 20, 32, 50, 25, 0, 65515, 18, 0, 8, 12, 39, 32, 22, 47, 14,
-    40, 65535, 0, 65518, 65533, 65526, 8, 0, 25, 0, 73, 0, 74, 65529, 66, 0, 65519, 27, 0, 70, 20, 27, 4, 44, 49, 20,
-    51, 0, 40, 76, 64, 66, 65530, 51, 41, 7, 47,
+    61, 65534, 65518, 65532, 65514, 0, 12, 10, 65534, 0, 0, 1, 28, 4, 65534, 42, 0, 0, 65532, 65535, 0, 27, 65524, 0,
+    22, 7, 10, 0, 37, 58, 19, 16, 40, 0, 18, 52, 11, 48, 7, 51, 31, 0, 64, 22, 0, 21, 0, 0, 0, 78, 41, 54, 51, 32, 70,
+    12, 30, 0, 52, 52, 65518, 0, 77, 52,
 ];
 static WORDED_ROWS: [Rule; 92] = [
-    Rule::new(27, 0, 0, 3, 65535), Rule::new(1, 36, 8, 3, 0), Rule::new(8, 0, 23, 2, 65535),
-    Rule::new(1, 36, 30, 3, 2), Rule::new(18, 0, 46, 2, 65535), Rule::new(17, 0, 58, 2, 65535),
-    Rule::new(25, 0, 68, 2, 65535), Rule::new(1, 36, 82, 3, 6), Rule::new(29, 0, 105, 2, 65535),
-    Rule::new(1, 36, 117, 3, 8), Rule::new(22, 0, 138, 2, 65535), Rule::new(1, 36, 147, 3, 10),
-    Rule::new(1, 0, 165, 2, 65535), Rule::new(1, 41, 171, 1, 12), Rule::new(1, 35, 296, 1, 12),
-    Rule::new(1, 34, 358, 1, 12), Rule::new(1, 42, 398, 1, 12), Rule::new(1, 27, 443, 1, 12),
-    Rule::new(1, 32, 472, 1, 12), Rule::new(1, 38, 498, 1, 12), Rule::new(1, 36, 545, 2, 12),
-    Rule::new(1, 31, 571, 1, 12), Rule::new(1, 39, 594, 1, 12), Rule::new(1, 24, 628, 1, 12),
-    Rule::new(1, 26, 670, 1, 12), Rule::new(1, 29, 693, 2, 12), Rule::new(1, 43, 730, 1, 12),
-    Rule::new(1, 16, 751, 1, 12), Rule::new(1, 30, 785, 1, 12), Rule::new(1, 25, 819, 1, 12),
-    Rule::new(1, 17, 835, 2, 12), Rule::new(1, 37, 857, 2, 12), Rule::new(1, 28, 901, 1, 12),
-    Rule::new(1, 21, 962, 1, 12), Rule::new(1, 40, 979, 2, 12), Rule::new(1, 44, 1021, 1, 12),
-    Rule::new(1, 18, 1068, 3, 12), Rule::new(1, 36, 1119, 4, 36), Rule::new(1, 19, 1179, 3, 12),
-    Rule::new(1, 23, 1217, 1, 12), Rule::new(1, 22, 1248, 1, 12), Rule::new(1, 33, 1292, 1, 12),
-    Rule::new(1, 20, 1330, 2, 12), Rule::new(15, 0, 1374, 2, 65535), Rule::new(1, 36, 1386, 3, 43),
-    Rule::new(31, 0, 1407, 2, 65535), Rule::new(1, 36, 1416, 3, 45), Rule::new(30, 0, 1434, 2, 65535),
-    Rule::new(23, 0, 1447, 2, 65535), Rule::new(7, 0, 1455, 2, 65535), Rule::new(1, 36, 1465, 3, 49),
-    Rule::new(11, 0, 1484, 2, 65535), Rule::new(1, 36, 1497, 3, 51), Rule::new(12, 0, 1519, 2, 65535),
-    Rule::new(26, 0, 1529, 3, 65535), Rule::new(1, 36, 1539, 3, 54), Rule::new(3, 0, 1556, 2, 65535),
-    Rule::new(1, 36, 1565, 3, 56), Rule::new(32, 0, 1583, 2, 65535), Rule::new(1, 36, 1597, 3, 58),
-    Rule::new(19, 0, 1620, 2, 65535), Rule::new(24, 0, 1630, 2, 65535), Rule::new(1, 36, 1645, 3, 61),
-    Rule::new(5, 0, 1669, 2, 65535), Rule::new(21, 0, 1678, 2, 65535), Rule::new(1, 36, 1688, 3, 64),
-    Rule::new(33, 0, 1707, 2, 65535), Rule::new(1, 36, 1718, 3, 66), Rule::new(16, 0, 1738, 2, 65535),
-    Rule::new(1, 36, 1751, 3, 68), Rule::new(16, 0, 1773, 2, 69), Rule::new(6, 0, 1829, 2, 65535),
-    Rule::new(1, 36, 1840, 3, 71), Rule::new(35, 0, 1860, 2, 65535), Rule::new(1, 36, 1868, 3, 73),
-    Rule::new(10, 0, 1885, 2, 65535), Rule::new(1, 36, 1895, 3, 75), Rule::new(14, 0, 1914, 2, 65535),
-    Rule::new(13, 0, 1920, 2, 65535), Rule::new(1, 36, 1931, 3, 78), Rule::new(13, 0, 1951, 2, 79),
-    Rule::new(34, 0, 2015, 2, 65535), Rule::new(1, 36, 2026, 3, 81), Rule::new(28, 0, 2046, 2, 65535),
-    Rule::new(1, 36, 2057, 3, 83), Rule::new(20, 0, 2077, 2, 65535), Rule::new(1, 36, 2089, 3, 85),
-    Rule::new(9, 0, 2110, 2, 65535), Rule::new(1, 36, 2123, 3, 87), Rule::new(4, 0, 2145, 2, 65535),
-    Rule::new(1, 36, 2157, 3, 89), Rule::new(2, 0, 2178, 2, 65535),
+    Rule::new(27, 0, 0, 3, 65535), Rule::new(1, 36, 8, 3, 0), Rule::new(1, 0, 23, 2, 65535),
+    Rule::new(1, 41, 29, 1, 2), Rule::new(1, 35, 154, 1, 2), Rule::new(1, 34, 216, 1, 2), Rule::new(1, 42, 256, 1, 2),
+    Rule::new(1, 27, 301, 1, 2), Rule::new(1, 32, 330, 1, 2), Rule::new(1, 38, 356, 1, 2),
+    Rule::new(1, 36, 403, 2, 2), Rule::new(1, 31, 429, 1, 2), Rule::new(1, 39, 452, 1, 2),
+    Rule::new(1, 26, 486, 1, 2), Rule::new(1, 29, 509, 2, 2), Rule::new(1, 24, 546, 1, 2),
+    Rule::new(1, 43, 588, 1, 2), Rule::new(1, 16, 609, 1, 2), Rule::new(1, 30, 643, 1, 2),
+    Rule::new(1, 25, 677, 1, 2), Rule::new(1, 17, 693, 2, 2), Rule::new(1, 37, 715, 2, 2),
+    Rule::new(1, 28, 759, 1, 2), Rule::new(1, 21, 820, 1, 2), Rule::new(1, 40, 837, 2, 2),
+    Rule::new(1, 44, 879, 1, 2), Rule::new(1, 18, 926, 3, 2), Rule::new(1, 36, 977, 4, 26),
+    Rule::new(1, 19, 1037, 3, 2), Rule::new(1, 23, 1075, 1, 2), Rule::new(1, 22, 1106, 1, 2),
+    Rule::new(1, 33, 1150, 1, 2), Rule::new(1, 20, 1188, 2, 2), Rule::new(14, 0, 1232, 2, 65535),
+    Rule::new(30, 0, 1238, 2, 65535), Rule::new(24, 0, 1251, 2, 65535), Rule::new(1, 36, 1266, 3, 35),
+    Rule::new(28, 0, 1290, 2, 65535), Rule::new(1, 36, 1301, 3, 37), Rule::new(10, 0, 1321, 2, 65535),
+    Rule::new(1, 36, 1331, 3, 39), Rule::new(15, 0, 1350, 2, 65535), Rule::new(1, 36, 1362, 3, 41),
+    Rule::new(12, 0, 1383, 2, 65535), Rule::new(6, 0, 1393, 2, 65535), Rule::new(1, 36, 1404, 3, 44),
+    Rule::new(7, 0, 1424, 2, 65535), Rule::new(1, 36, 1434, 3, 46), Rule::new(13, 0, 1453, 2, 65535),
+    Rule::new(1, 36, 1464, 3, 48), Rule::new(13, 0, 1484, 2, 49), Rule::new(5, 0, 1548, 2, 65535),
+    Rule::new(16, 0, 1557, 2, 65535), Rule::new(1, 36, 1570, 3, 52), Rule::new(16, 0, 1592, 2, 53),
+    Rule::new(26, 0, 1648, 3, 65535), Rule::new(1, 36, 1658, 3, 55), Rule::new(22, 0, 1675, 2, 65535),
+    Rule::new(1, 36, 1684, 3, 57), Rule::new(34, 0, 1702, 2, 65535), Rule::new(1, 36, 1713, 3, 59),
+    Rule::new(9, 0, 1733, 2, 65535), Rule::new(1, 36, 1746, 3, 61), Rule::new(20, 0, 1768, 2, 65535),
+    Rule::new(1, 36, 1780, 3, 63), Rule::new(4, 0, 1801, 2, 65535), Rule::new(1, 36, 1813, 3, 65),
+    Rule::new(2, 0, 1834, 2, 65535), Rule::new(32, 0, 1846, 2, 65535), Rule::new(1, 36, 1860, 3, 68),
+    Rule::new(23, 0, 1883, 2, 65535), Rule::new(31, 0, 1891, 2, 65535), Rule::new(1, 36, 1900, 3, 71),
+    Rule::new(21, 0, 1918, 2, 65535), Rule::new(1, 36, 1928, 3, 73), Rule::new(19, 0, 1947, 2, 65535),
+    Rule::new(25, 0, 1957, 2, 65535), Rule::new(1, 36, 1971, 3, 76), Rule::new(29, 0, 1994, 2, 65535),
+    Rule::new(1, 36, 2006, 3, 78), Rule::new(11, 0, 2027, 2, 65535), Rule::new(1, 36, 2040, 3, 80),
+    Rule::new(3, 0, 2062, 2, 65535), Rule::new(1, 36, 2071, 3, 82), Rule::new(33, 0, 2089, 2, 65535),
+    Rule::new(1, 36, 2100, 3, 84), Rule::new(35, 0, 2120, 2, 65535), Rule::new(1, 36, 2128, 3, 86),
+    Rule::new(8, 0, 2145, 2, 65535), Rule::new(1, 36, 2152, 3, 88), Rule::new(18, 0, 2168, 2, 65535),
+    Rule::new(17, 0, 2180, 2, 65535),
 ];
 static WORDINGS: [u8; 2190] = *b"\
 \x04ASK \x01 \x00\
 \x04ASK \x08script: \x00\
-\x05BUSY \x00\
-\x05BUSY \x08script: \x00\
-\x0aBUSYGROUP \x00\
-\x08BUSYKEY \x00\
-\x0cCLUSTERDOWN \x00\
-\x0cCLUSTERDOWN \x08script: \x00\
-\x0aCROSSSLOT \x00\
-\x0aCROSSSLOT \x08script: \x00\
-\x07DENIED \x00\
-\x07DENIED \x08script: \x00\
 \x04ERR \x00\
 \x7cERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?\
 \x3dERR Background append only file rewriting already in progress\
@@ -243,9 +232,9 @@ static WORDINGS: [u8; 2190] = *b"\
 \x18ERR Error running script\x00\
 \x16ERR EXEC without MULTI\
 \x21ERR FAILOVER already in progress.\
-\x29ERR increment or decrement would overflow\
 \x16ERR index out of range\
 \x1bERR invalid expire time in \x08 command\
+\x29ERR increment or decrement would overflow\
 \x14ERR invalid password\
 \x21ERR max number of clients reached\
 \x21ERR MULTI calls can not be nested\
@@ -263,59 +252,69 @@ static WORDINGS: [u8; 2190] = *b"\
 \x2bERR value is not an integer or out of range\
 \x25ERR WATCH inside MULTI is not allowed\
 \x22ERR wrong number of arguments for \x08 command\
-\x0aEXECABORT \x00\
-\x0aEXECABORT \x08script: \x00\
-\x07INPROG \x00\
-\x07INPROG \x08script: \x00\
+\x04OOM \x00\
 \x0bINVALIDOBJ \x00\
-\x06IOERR \x00\
-\x08LOADING \x00\
-\x08LOADING \x08script: \x00\
-\x0bMASTERDOWN \x00\
-\x0bMASTERDOWN \x08script: \x00\
-\x08MISCONF \x00\
-\x06MOVED \x01 \x00\
-\x06MOVED \x08script: \x00\
-\x07NOAUTH \x00\
-\x07NOAUTH \x08script: \x00\
-\x0cNOGOODSLAVE \x00\
-\x0cNOGOODSLAVE \x08script: \x00\
-\x08NOGROUP \x00\
 \x0dNOMASTERLINK \x00\
 \x0dNOMASTERLINK \x08script: \x00\
-\x07NOPERM \x00\
-\x08NOPROTO \x00\
-\x08NOPROTO \x08script: \x00\
-\x09NOQUORUM \x00\
-\x09NOQUORUM \x08script: \x00\
-\x0bNOREPLICAS \x00\
-\x0bNOREPLICAS \x08script: \x00\
-\x36NOREPLICAS Not enough good replicas to write. script: \x00\
-\x09NOSCRIPT \x00\
-\x09NOSCRIPT \x08script: \x00\
-\x06NOSUB \x00\
-\x06NOSUB \x08script: \x00\
+\x09TRYAGAIN \x00\
+\x09TRYAGAIN \x08script: \x00\
 \x08NOTBUSY \x00\
 \x08NOTBUSY \x08script: \x00\
-\x04OOM \x00\
+\x0aEXECABORT \x00\
+\x0aEXECABORT \x08script: \x00\
+\x08MISCONF \x00\
+\x09NOSCRIPT \x00\
+\x09NOSCRIPT \x08script: \x00\
+\x08LOADING \x00\
+\x08LOADING \x08script: \x00\
 \x09READONLY \x00\
 \x09READONLY \x08script: \x00\
 \x3eREADONLY You can\'t write against a read only replica. script: \x00\
+\x07NOPERM \x00\
+\x0bNOREPLICAS \x00\
+\x0bNOREPLICAS \x08script: \x00\
+\x36NOREPLICAS Not enough good replicas to write. script: \x00\
+\x06MOVED \x01 \x00\
+\x06MOVED \x08script: \x00\
+\x07DENIED \x00\
+\x07DENIED \x08script: \x00\
 \x09REDIRECT \x00\
 \x09REDIRECT \x08script: \x00\
-\x09TRYAGAIN \x00\
-\x09TRYAGAIN \x08script: \x00\
-\x0aUNBLOCKED \x00\
-\x0aUNBLOCKED \x08script: \x00\
 \x0bUNKILLABLE \x00\
 \x0bUNKILLABLE \x08script: \x00\
+\x0aUNBLOCKED \x00\
+\x0aUNBLOCKED \x08script: \x00\
 \x0aWRONGPASS \x00\
 \x0aWRONGPASS \x08script: \x00\
 \x0aWRONGTYPE \x00\
+\x0cNOGOODSLAVE \x00\
+\x0cNOGOODSLAVE \x08script: \x00\
+\x06IOERR \x00\
+\x07INPROG \x00\
+\x07INPROG \x08script: \x00\
+\x08NOPROTO \x00\
+\x08NOPROTO \x08script: \x00\
+\x08NOGROUP \x00\
+\x0cCLUSTERDOWN \x00\
+\x0cCLUSTERDOWN \x08script: \x00\
+\x0aCROSSSLOT \x00\
+\x0aCROSSSLOT \x08script: \x00\
+\x0bMASTERDOWN \x00\
+\x0bMASTERDOWN \x08script: \x00\
+\x07NOAUTH \x00\
+\x07NOAUTH \x08script: \x00\
+\x09NOQUORUM \x00\
+\x09NOQUORUM \x08script: \x00\
+\x06NOSUB \x00\
+\x06NOSUB \x08script: \x00\
+\x05BUSY \x00\
+\x05BUSY \x08script: \x00\
+\x0aBUSYGROUP \x00\
+\x08BUSYKEY \x00\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0xd94363fc538227b1, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 64] = [

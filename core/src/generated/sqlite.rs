@@ -384,38 +384,37 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 17] = [
-    Edge::new(111, 10, 12, 8, 255), Edge::new(99, 1, 3, 65535, 7), Edge::new(110, 1, 10, 65535, 1),
-    Edge::new(115, 3, 6, 3, 255), Edge::new(101, 10, 11, 6, 255), Edge::new(119, 1, 15, 12, 255),
-    Edge::new(116, 1, 13, 10, 255), Edge::new(97, 1, 2, 0, 255), Edge::new(100, 7, 9, 5, 255),
-    Edge::new(1, 0, 1, 65535, 0), Edge::new(117, 1, 14, 11, 255), Edge::new(99, 3, 4, 1, 255),
-    Edge::new(114, 3, 5, 2, 255), Edge::new(105, 1, 7, 65535, 2), Edge::EMPTY, Edge::new(99, 7, 8, 4, 255),
-    Edge::EMPTY,
+static EDGES: [Edge; 16] = [
+    Edge::new(99, 1, 3, 1, 255), Edge::new(101, 1, 4, 3, 255), Edge::new(119, 5, 7, 5, 255),
+    Edge::new(111, 1, 9, 65535, 7), Edge::new(114, 9, 11, 8, 255), Edge::new(103, 1, 5, 65535, 0),
+    Edge::new(32, 1, 2, 0, 255), Edge::new(120, 1, 14, 12, 255), Edge::new(99, 9, 10, 7, 255),
+    Edge::new(97, 5, 6, 4, 255), Edge::new(115, 9, 12, 9, 255), Edge::new(1, 0, 1, 65535, 4),
+    Edge::new(117, 1, 13, 11, 255), Edge::new(109, 1, 8, 6, 255), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 16] = [
-    65526, 0, 0, 4, 0, 0, 3, 65529, 0, 0, 0, 0, 65534, 0, 0, 3,
+    65535, 0, 65534, 0, 2, 0, 7, 0, 9, 2, 65535, 0, 0, 13, 65533, 0,
 ];
 static WORDED_ROWS: [Rule; 13] = [
-    Rule::new(1, 4, 0, 2, 65535), Rule::new(1, 4, 25, 1, 65535), Rule::new(1, 4, 66, 1, 65535),
-    Rule::new(1, 4, 109, 1, 65535), Rule::new(1, 4, 157, 1, 65535), Rule::new(1, 4, 174, 2, 65535),
-    Rule::new(1, 4, 197, 2, 65535), Rule::new(1, 4, 220, 2, 65535), Rule::new(1, 5, 237, 3, 7),
-    Rule::new(1, 4, 256, 3, 65535), Rule::new(1, 4, 270, 2, 9), Rule::new(1, 4, 293, 2, 65535),
-    Rule::new(1, 4, 315, 2, 65535),
+    Rule::new(1, 4, 0, 2, 65535), Rule::new(1, 4, 23, 2, 65535), Rule::new(1, 4, 45, 3, 65535),
+    Rule::new(1, 4, 59, 2, 2), Rule::new(1, 4, 82, 2, 65535), Rule::new(1, 4, 107, 2, 65535),
+    Rule::new(1, 4, 147, 1, 65535), Rule::new(1, 4, 164, 1, 65535), Rule::new(1, 4, 205, 1, 65535),
+    Rule::new(1, 4, 248, 1, 65535), Rule::new(1, 4, 296, 2, 65535), Rule::new(1, 5, 313, 3, 10),
+    Rule::new(1, 4, 332, 2, 65535),
 ];
 static WORDINGS: [u8; 355] = *b"\
+\x06near \"\x0f\": syntax error\
+\x14unrecognized token: \x00\
+\x06table \x05 has \x00\
+\x06table \x0f already exists\
 \x17ambiguous column name: \x00\
+\x26wrong number of arguments to function \x00\
+\x10incomplete input\
 \x28cannot commit - no transaction is active\
 \x2acannot rollback - no transaction is active\
 \x2fcannot start a transaction within a transaction\
-\x10incomplete input\
-\x06index \x0f already exists\
-\x06near \"\x0f\": syntax error\
 \x0fno such table: \x00\
 \x0fno such table: \x01.\x00\
-\x06table \x05 has \x00\
-\x06table \x0f already exists\
-\x14unrecognized token: \x00\
-\x26wrong number of arguments to function \x00\
+\x06index \x0f already exists\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,

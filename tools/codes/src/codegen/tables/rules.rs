@@ -97,8 +97,8 @@ pub fn parts(wording: &'static str) -> Vec<&'static str> {
 }
 
 impl Tree {
-    /// Adds the node for rules whose first parts begin alike. `fallback` is the first candidate of
-    /// its parent.
+    /// Adds the node for rules that no byte has told apart yet. `fallback` is the first candidate
+    /// of its parent.
     fn add(
         &mut self,
         parent: u16,
@@ -112,11 +112,16 @@ impl Tree {
                 .get(at)
                 .map(|byte: &u8| byte | CASE_BIT)
         };
-        let is_common = |at: &usize| {
-            let first = byte(&rules[0], *at);
-            first.is_some() && rules.iter().all(|rule| byte(rule, *at) == first)
+        let pairs_told_apart = |at: &usize| {
+            let pairs = rules.iter().flat_map(|a| rules.iter().map(move |b| (a, b)));
+            pairs.filter(|(a, b)| byte(a, *at) != byte(b, *at)).count()
         };
-        let position = (0..).take_while(is_common).count();
+        // Any byte that all the rules have would do, but the most telling one keeps the tree
+        // shallow. If none differs, the shortest rules are a prefix of the others and end here.
+        let lengths = rules.iter().map(|rule| rule.parts[0].len());
+        let shortest = lengths.min().unwrap_or(0);
+        let best = (0..shortest).rev().max_by_key(pairs_told_apart);
+        let position = (best.filter(|at| pairs_told_apart(at) > 0)).unwrap_or(shortest);
 
         let (mut here, mut children) = (Vec::new(), BTreeMap::<u8, Vec<Rule>>::new());
         for rule in rules {
