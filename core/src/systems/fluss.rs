@@ -20,15 +20,17 @@ use crate::table::Worded;
 #[must_use]
 pub fn from_client(error_code: i32, message: impl AsRef<[u8]>) -> Status {
     static WORDED: Worded = Worded::new(&RULES);
-    let rule = if WORDED.may_contain(error_code) {
-        find(error_code, message)
+    let context = if WORDED.may_contain(error_code) {
+        context_of(error_code, message)
     } else {
-        None
+        0
     };
-    Rule::apply(rule, Status::new(DOMAIN, error_code))
+    Status::from_parts(DOMAIN, context.into(), error_code)
 }
 
+/// This returns no `Status` or `Option`, either of which would hide the domain from the compiler.
 #[inline(never)]
-fn find(error_code: i32, message: impl AsRef<[u8]>) -> Option<&'static Rule> {
-    RULES.find_below(RULES.root(error_code)?, message.as_ref())
+fn context_of(error_code: i32, message: impl AsRef<[u8]>) -> u8 {
+    let status = RULES.refine(Status::new(DOMAIN, error_code), &message);
+    status.details() as u8
 }
