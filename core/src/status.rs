@@ -204,7 +204,7 @@ impl Status {
 }
 
 // A context is stored in one byte, which has room for 55 contexts and the 200 HTTP error statuses.
-const LAST_NUMBERED_CONTEXT: u16 = 55;
+pub(crate) const LAST_NUMBERED_CONTEXT: u16 = 55;
 const HTTP_STATUS_OFFSET: u16 = 400 - (LAST_NUMBERED_CONTEXT + 1);
 
 /// Returns the byte that stores a context. It is 0 unless the number is from 1 to 55, or is an HTTP

@@ -38,10 +38,12 @@ fn in_two_steps(status: Status) -> Verdict {
 #[cfg(any(test, target_pointer_width = "64"))]
 #[inline(always)]
 fn in_any_domain(status: Status) -> Verdict {
+    use crate::status::LAST_NUMBERED_CONTEXT;
     let (domain, native) = (status.table_domain(), status.native());
     let byte = status.details() as u8;
-    // Most HTTP statuses have no variant, and the comparison spares them a second lookup.
-    if byte != 0 && byte <= last_context(domain) {
+    // Adapters attach an HTTP status to every error, but few numbers have a variant for one.
+    let is_http = u16::from(byte) > LAST_NUMBERED_CONTEXT;
+    if byte != 0 && (!is_http || http_numbers(domain) & Variants::bit(native) != 0) {
         if let Some(verdict) = variants(domain).verdict(status) {
             return verdict;
         }
@@ -64,11 +66,11 @@ macro_rules! contexts {
             }
         }
 
-        /// Returns the highest byte that stores the context of one of a domain's variants.
+        #[cfg(any(test, target_pointer_width = "64"))]
         #[inline(always)]
-        fn last_context(domain: Domain) -> u8 {
+        fn http_numbers(domain: Domain) -> u64 {
             match domain.number() {
-                $(#[cfg(feature = $feature)] $number => const { crate::generated::$module::VARIANTS.last_context() },)*
+                $(#[cfg(feature = $feature)] $number => const { crate::generated::$module::VARIANTS.http_numbers() },)*
                 _ => 0,
             }
         }
@@ -115,8 +117,8 @@ fn by_number<const DOMAIN: u8>(native: i32) -> Verdict {
 #[inline]
 fn by_context<const DOMAIN: u8>(status: Status, base: Verdict) -> Verdict {
     let domain = Domain::new(DOMAIN);
-    let variant = match last_context(domain) {
-        0 => None,
+    let variant = match variants(domain).slots {
+        [] => None,
         _ => variants(domain).verdict(status),
     };
     match variant {

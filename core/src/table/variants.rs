@@ -46,16 +46,23 @@ impl Variants {
         slots: &[],
     };
 
-    /// Returns the highest byte that stores the context of a variant, or 0 if there is no variant.
-    #[allow(dead_code)] // unused if no system is enabled
-    pub(crate) const fn last_context(&self) -> u8 {
-        let (mut last, mut i) = (0, 0);
+    /// Returns the [bits](Variants::bit) of the numbers that have a variant for an HTTP status.
+    #[allow(dead_code)] // depends on the target and the enabled systems
+    pub(crate) const fn http_numbers(&self) -> u64 {
+        let (mut set, mut i) = (0, 0);
         while i < self.slots.len() {
-            let byte = crate::status::context_byte(self.slots[i].context);
-            last = if byte > last { byte } else { last };
+            if self.slots[i].context > crate::status::LAST_NUMBERED_CONTEXT {
+                set |= Variants::bit(self.slots[i].native);
+            }
             i += 1;
         }
-        last
+        set
+    }
+
+    /// Returns the bit that stands for a number in a set. Many numbers share it.
+    #[inline(always)]
+    pub(crate) const fn bit(native: i32) -> u64 {
+        1 << (native as u32 % u64::BITS)
     }
 
     /// Returns the verdict of the variant for a status. In firmware, all domains share this code.
