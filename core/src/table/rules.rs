@@ -5,9 +5,9 @@
 //! message therefore selects a rule only if it begins with the server's own words; text that a user
 //! supplied and the server quotes comes later.
 //!
-//! The first parts of a number's rules form a radix tree, whose edges are stored in one perfect
+//! The first parts of a number's rules form a decision tree, whose edges are stored in one perfect
 //! hash table. The root is found by the number. Each node names the one byte of the message that
-//! distinguishes its children, so the walk compares nothing else. It ends at a short list of
+//! best separates its rules, so the walk compares nothing else. It ends at a short list of
 //! candidates, which are then compared in full. The cost depends on the length of the message, and
 //! not on the number of rows or rules.
 //!
