@@ -590,7 +590,9 @@ pub(crate) fn by_text(
 
 #[pyfunction]
 pub(crate) fn from_sqlstate(characters: &str, severity: &str, text: &str) -> PyStatus {
-    derrno::codes::sqlstate::from_error(characters, severity, text).into()
+    // The adapter has its own rule for a FATAL error, because it can tell a login from a request.
+    let status = derrno::codes::sqlstate::from_error(characters, severity, text);
+    status.without_facts().into()
 }
 
 #[pyfunction]

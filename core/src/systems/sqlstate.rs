@@ -1,7 +1,7 @@
 //! Converts PostgreSQL client results to statuses.
 
 use super::*;
-use crate::packed_sqlstate;
+use crate::{Facts, Lost, packed_sqlstate};
 
 /// The unlisted number that stands for a string that is not a SQLSTATE.
 const INVALID: i32 = -1;
@@ -13,14 +13,16 @@ const INVALID: i32 = -1;
 /// function raised an error with a success SQLSTATE such as `02000`, the result is
 /// [`RAISE_EXCEPTION`], the meaning of which is application-defined.
 ///
-/// A `FATAL` error says why the session ended, which can happen after a commit. If a request was
-/// pending, report [`no_response`](crate::no_response) instead.
+/// The server also ends a session for an ordinary error that occurs after the commit, such as a
+/// notification that it cannot encode. If the severity is `FATAL` or `PANIC`, but the code does not
+/// describe the end of a session, the status therefore has [`Facts::SEVERAL_STEPS`] and is in doubt.
 ///
 /// ```
 /// use derrno::{Advice, codes::sqlstate};
 /// let conflict = sqlstate::from_error("40001", "ERROR", "");
 /// assert!(conflict.is(sqlstate::SERIALIZATION_FAILURE));
 /// assert_eq!(conflict.verdict().advice(), Advice::REDO);
+/// assert!(sqlstate::from_error("22P05", "FATAL", "").verdict().in_doubt());
 /// assert_eq!(sqlstate::from_error("23999", "", "").to_string(), "sqlstate:23999");
 /// ```
 #[inline]
@@ -32,19 +34,30 @@ pub fn from_error(
 ) -> Status {
     let native = packed_sqlstate::pack(sqlstate.as_ref()).unwrap_or(INVALID);
     let status = Status::new(DOMAIN, native);
-    // Most errors, such as constraint violations, mean the same whatever else the response says.
-    if REFINABLE.contains(native) {
-        refine(status, severity, message)
-    } else {
+    match severity.as_ref() {
+        severity @ (b"FATAL" | b"PANIC") => fatal(refine(status, severity, message)),
+        severity if REFINABLE.contains(native) => refine(status, severity, message),
+        // Most errors, such as constraint violations, mean the same whatever the message says.
+        _ => status,
+    }
+}
+
+#[cold]
+fn fatal(status: Status) -> Status {
+    // This avoids `status.verdict()`, which would link the tables of all domains.
+    let verdict = VARIANTS.verdict(status).unwrap_or(classify(status.native()));
+    if verdict.lost().includes(Lost::SESSION) && !verdict.is_unlisted() {
         status
+    } else {
+        status.with_facts(Facts::SEVERAL_STEPS)
     }
 }
 
 /// This is a separate function so that the other errors do not pay for its registers.
 #[inline(never)]
-fn refine(status: Status, severity: impl AsRef<[u8]>, message: impl AsRef<[u8]>) -> Status {
+fn refine(status: Status, severity: &[u8], message: impl AsRef<[u8]>) -> Status {
     let native = status.native();
-    let context = match severity.as_ref() {
+    let context = match severity {
         b"ERROR" => Some(AS_ERROR),
         b"FATAL" | b"PANIC" => Some(AS_FATAL),
         b"WARNING" | b"NOTICE" | b"INFO" | b"LOG" | b"DEBUG" => Some(AS_WARNING),

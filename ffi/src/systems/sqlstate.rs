@@ -9,8 +9,8 @@ use crate::pointer::{LazyString, exact_string};
 /// error message in `text` refine the code; both may be NULL. Returns the unlisted code -1 if
 /// `state` is NULL or invalid. With libpq, use derrno_from_libpq().
 ///
-/// A FATAL error says why the session ended, which can happen after a commit. If a request was
-/// pending, report derrno_no_response() instead.
+/// A FATAL or PANIC error whose code does not describe the end of a session can follow a commit.
+/// Its status has DERRNO_FACT_SEVERAL_STEPS, and is in doubt.
 ///
 /// Each argument is NULL or a NUL-terminated string.
 #[unsafe(no_mangle)]

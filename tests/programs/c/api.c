@@ -227,7 +227,7 @@ static void a_code_without_text_rules_does_not_read_its_message(void) {
     CHECK(derrno_from_dqlite_client(1, 2067, invalid).native == 2067);
     CHECK(derrno_from_jetstream(10071, 400, invalid).native == 10071);
     CHECK(derrno_from_nats_client(1, 10071, invalid).native == 10071);
-    CHECK_CODE(derrno_from_sqlstate("23505", invalid, invalid), "sqlstate:23505 unique_violation");
+    CHECK_CODE(derrno_from_sqlstate("23505", "ERROR", invalid), "sqlstate:23505 unique_violation");
 }
 
 static void facts_settle_doubt(void) {

@@ -150,13 +150,30 @@ fn a_code_without_text_rules_does_not_read_the_message() {
         dqlite::from_failure(10506, Unread),
         dqlite::from_failure(10250, Unread),
         dqlite::from_failure(2067, Unread),
-        sqlstate::from_error("23505", Unread, Unread),
+        sqlstate::from_error("23505", "ERROR", Unread),
         nats::from_client(nats::ERR.native(), 10071, Unread),
         jetstream::from_error(10059, 404, Unread),
         fluss::from_client(7, Unread),
     ] {
         assert!(!status.verdict().is_unlisted(), "{status}");
     }
+}
+
+#[test]
+fn a_fatal_sqlstate_is_in_doubt_unless_it_explains_why_the_session_ended() {
+    let mut settled = Vec::new();
+    for row in table(Domain::SQLSTATE).rows() {
+        let state = derrno::internal::packed_sqlstate::unpack(row.native()).expect("a SQLSTATE");
+        let status = sqlstate::from_error(state, "FATAL", "");
+        assert_eq!(status, sqlstate::from_error(state, "PANIC", ""));
+        if row.context_number() == 0 && status.verdict().effect() == Effect::NOT_APPLIED {
+            settled.push(String::from_utf8_lossy(&state).into_owned());
+        }
+    }
+    settled.sort();
+    // A refused login, an idle session, or a conflict on a standby, which cannot write.
+    let expected = "08001 08004 0A000 25P03 28000 28P01 3D000 40001 42501 53300 57P03 57P05";
+    assert_eq!(settled.join(" "), expected);
 }
 
 #[test]
