@@ -89,9 +89,9 @@ pub(crate) struct Decode {
     ///
     /// Each input file is the log of one device and is named after that device: `pump-7.log`
     /// belongs to `pump-7`. The columns are device, received (the time at which the file was
-    /// written), time, count and args; code, kind, advice, effect, severity and lost as in
-    /// `derrno export`; and boot, last_time, last_boot, sequence, dropped, missing, site, version
-    /// and varied as with --json. Requires a build with `--features parquet`.
+    /// written), time, count and args; code, kind, advice, effect, severity, lost and doubt as in
+    /// `derrno export`; facts; and boot, last_time, last_boot, sequence, dropped, missing, site,
+    /// version and varied as with --json. Requires a build with `--features parquet`.
     #[arg(long, value_name = "FILE", group = "fleet", conflicts_with = "json")]
     parquet: Option<PathBuf>,
     /// With --group or --parquet: read input lines that each contain a Unix timestamp, a device
