@@ -104,7 +104,7 @@ impl<'a> Panel<'a> {
         for (i, table) in self.tables.iter().enumerate() {
             let (x, y) = (self.x(i), BOTTOM + MARGIN);
             svg += &text(x, y, "text-anchor='middle'", &table.case.size.to_string());
-            let small = "text-anchor='middle' font-size='9.5'";
+            let small = "text-anchor='middle' font-size='8.5'";
             svg += &text(x, y + LINE_HEIGHT, small, table.case.table);
         }
         svg
