@@ -205,6 +205,14 @@ impl Board {
         target().join("firmware").join(self.target).join("release")
     }
 
+    /// Builds only one of those programs, and returns its path.
+    pub fn build_one(&self, name: &str) -> PathBuf {
+        let mut cargo = cross_cargo(self.target, "build");
+        cargo.current_dir(root("tests/programs/firmware/rust"));
+        run(cargo.args(["--release", "--bin", name]));
+        target().join(format!("firmware/{}/release/{name}", self.target))
+    }
+
     /// Builds a C program and returns its path.
     pub fn build_c(&self, source: &str) -> PathBuf {
         assert_eq!(

@@ -19,7 +19,7 @@ fn records(serial: &[u8]) -> Vec<Record> {
 /// dropped.
 pub fn accounts_for_every_event(board: &Board) {
     let (mut tracker, mut received, mut dropped, mut duplicates) = (Tracker::new(), [0; 2], 0, 0);
-    for record in records(&board.run(&board.build().join("stress")).serial) {
+    for record in records(&board.run(&board.build_one("stress")).serial) {
         let [source, native, n, not_n] = *record.args else {
             panic!("torn: {record:?}")
         };
@@ -53,7 +53,7 @@ pub fn accounts_for_every_event(board: &Board) {
 /// Runs the `crash` program, and checks that its resets, panics, fault and call sites are all
 /// reported.
 pub fn reports_every_crash(board: &Board) {
-    let program = board.build().join("crash");
+    let program = board.build_one("crash");
     let (elf, records) = (Elf::read(&program), records(&board.run(&program).serial));
     let actual: Vec<_> = records
         .iter()

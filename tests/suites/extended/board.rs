@@ -11,7 +11,7 @@ fn rust_programs_run_on_a_cortex_m3_without_panics_heap_or_state() {
     let board = &BOARDS[1];
     let sources = "tests/programs/firmware/rust/src/bin";
     for name in programs(sources) {
-        let program = board.build().join(&name);
+        let program = board.build_one(&name);
         assert_no_panic_heap_or_state(&name, &program);
         // Reading a defmt log requires defmt-print, which only `make verify` builds.
         if !Elf::read(&program).has_section(".defmt") {
