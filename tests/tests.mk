@@ -75,7 +75,8 @@ setup-verify: setup-test setup-servers ## install the dependencies of `make veri
 # An unoptimized wheel for the tests. The release workflow builds the optimized ones.
 wheel: $(PYTHON)/done
 	rm -f $(WHEEL)
-	$(PYTHON)/bin/maturin build -q --profile dev -m bindings/python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels
+	$(PYTHON)/bin/maturin build -q --profile dev -m bindings/python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels \
+		--config profile.dev.package.derrno-codes.opt-level=0
 
 $(PYTHON)/done: tests/setup/requirements.txt
 	@$(SETUP) python
