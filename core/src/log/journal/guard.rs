@@ -128,3 +128,49 @@ fn locate(cell: usize, bank_cells: usize) -> (u32, u32) {
         (LIMIT_BITS, (2 * bank_cells).saturating_sub(cell) as u32)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::super::Memory;
+    use super::*;
+
+    const BANK_CELLS: usize = 16;
+
+    /// Simulates a reset during the read of a cell. Returns whether the store opens afterwards.
+    fn interrupt(guard: ReadGuard<'_>, cell: usize) -> bool {
+        guard.watch(cell, || guard.open(BANK_CELLS))
+    }
+
+    fn fault(guard: ReadGuard<'_>, cell: usize) -> bool {
+        interrupt(guard, cell) && interrupt(guard, cell)
+    }
+
+    #[test]
+    fn a_fault_closes_exactly_the_rest_of_its_bank() {
+        for bank in [0, BANK_CELLS] {
+            let (memory, end) = (Memory::<1>::new(), bank + BANK_CELLS);
+            let guard = memory.raw().read_guard();
+            // A cell outside the store is not a fault.
+            assert!(fault(guard, 2 * BANK_CELLS));
+            for faults in 1..=MAX_FAULTS {
+                let torn = end - faults as usize;
+                assert_eq!(fault(guard, torn), faults < MAX_FAULTS);
+                for cell in 0..2 * BANK_CELLS {
+                    assert_eq!(guard.allows(cell, BANK_CELLS), !(torn..end).contains(&cell));
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_cell_that_was_read_between_two_resets_is_not_torn() {
+        let memory = Memory::<1>::new();
+        let guard = memory.raw().read_guard();
+        for cell in 0..2 * BANK_CELLS {
+            interrupt(guard, cell);
+            guard.was_read(cell);
+            interrupt(guard, cell);
+            assert!(guard.allows_all(), "{cell}");
+        }
+    }
+}
