@@ -230,6 +230,8 @@ const WITHOUT_TEXT: u64 = 100;
 /// The limit if such a code has a context, as JetStream's HTTP status is, or is one of the few that
 /// have no slot in the combined table.
 const WITH_SECOND_LOOKUP: u64 = 130;
+/// The allowance for reading the severity of a SQLSTATE, which can put any code in doubt.
+const SEVERITY: u64 = 30;
 /// The limit if the code needs its message, which has up to [`MESSAGE_LEN`] bytes.
 const WITH_TEXT: u64 = 600;
 /// The limit if the code is found by its name, as Fauna's are.
@@ -339,7 +341,10 @@ fn adapters_stay_within_their_limits() {
     let mut groups: Vec<(String, Vec<String>, u64)> = [
         ("dqlite 10506 leadership lost", WITHOUT_TEXT),
         (&format!("dqlite 2067 {unique}"), WITHOUT_TEXT),
-        ("sqlstate 23505 duplicate key value", WITHOUT_TEXT),
+        (
+            "sqlstate 23505 duplicate key value",
+            WITHOUT_TEXT + SEVERITY,
+        ),
         ("errno 111", WITHOUT_TEXT),
         ("connect 111", WITHOUT_TEXT),
         ("dqlite 1 no such table: orders", WITH_TEXT),
@@ -354,7 +359,7 @@ fn adapters_stay_within_their_limits() {
     for (adapter, domain, limit) in [
         ("dqlite", "sqlite", WITH_SECOND_LOOKUP),
         ("fluss", "fluss", WITHOUT_TEXT),
-        ("sqlstate", "sqlstate", WITH_SECOND_LOOKUP),
+        ("sqlstate", "sqlstate", WITH_SECOND_LOOKUP + SEVERITY),
         ("jetstream", "jetstream", WITH_SECOND_LOOKUP),
     ] {
         let [hits, misses] = calls_with_text(adapter);
@@ -394,7 +399,7 @@ fn adapters_stay_within_their_limits() {
         });
         table +=
             &format!("| {label} | {mean} | {worst} | {limit} | {copy_mean} | {copy_worst} |\n");
-        let percent = if limit > WITH_SECOND_LOOKUP {
+        let percent = if limit >= WITH_NAME {
             VENDORED_PERCENT
         } else {
             VENDORED_PERCENT_WITHOUT_TEXT
