@@ -69,7 +69,7 @@ fn rename(name: &str) -> UpdateMetadata {
 }
 
 #[tokio::test]
-#[ignore = "needs a server"]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn every_call_times_out() {
     let (proxy, js) = connect().await;
     let (kv, objects) = stores(&js, "mute").await;
@@ -166,7 +166,7 @@ async fn every_call_times_out() {
 }
 
 #[tokio::test]
-#[ignore = "needs a server"]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn rejected_calls_write_nothing() {
     let (_, js) = connect().await;
     let ((kv, objects), client) = (stores(&js, "reject").await, js.client());
@@ -253,7 +253,7 @@ async fn last_sequence(js: &Context, stream: &str) -> u64 {
 }
 
 #[tokio::test]
-#[ignore = "needs a server"]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn consumer_errors_are_classified() {
     let (_, js) = connect().await;
     let stream = js.create_stream("consumers").await.unwrap();
@@ -299,7 +299,7 @@ async fn consumer_errors_are_classified() {
 }
 
 #[tokio::test]
-#[ignore = "needs a server"]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn calls_that_fail_after_writing_are_in_doubt() {
     let (proxy, js) = connect().await;
     let (kv, objects) = stores(&js, "steps").await;

@@ -11,7 +11,7 @@ use crate::nats::{bucket, connect};
 use crate::proxy::{ACK, Fault, NATS};
 
 #[tokio::test]
-#[ignore = "needs a server"]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn a_repeated_order_is_stored_once() {
     let (_, js) = connect().await;
     let config = Config {
@@ -33,7 +33,7 @@ async fn a_repeated_order_is_stored_once() {
 }
 
 #[tokio::test]
-#[ignore = "needs a server"]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn each_increment_is_counted_once() {
     const WORKERS: usize = 8;
     const TOKENS: [&str; 3] = ["a", "b", "c"];

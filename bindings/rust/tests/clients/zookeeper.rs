@@ -38,7 +38,7 @@ async fn reconfigure(zk: &Client) -> Result<(), Error> {
 }
 
 #[tokio::test]
-#[ignore = "needs a server"]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn rejected_calls_write_nothing() {
     let (_, zk) = connect().await;
     zk.mkdir("/a/child", OPEN).await.unwrap();
@@ -79,7 +79,7 @@ async fn rejected_calls_write_nothing() {
 }
 
 #[tokio::test]
-#[ignore = "needs a server"]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn every_call_times_out_and_then_the_session_expires() {
     let (proxy, zk) = connect().await;
     let mut reader = zk.new_multi_reader();

@@ -80,7 +80,7 @@ fn a_stuck_bit_in_any_word_loses_nothing_is_reported_once_and_at_most_doubles_th
 }
 
 #[test]
-#[ignore = "repeats the previous test for all 16,384 bits, which takes minutes"]
+#[ignore = "takes minutes; run `cargo test --test default any_position -- --ignored`"]
 fn a_stuck_bit_at_any_position_is_harmless() {
     with_stuck_bits(0..8 * SMALL);
 }
