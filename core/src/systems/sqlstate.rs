@@ -16,6 +16,8 @@ const INVALID: i32 = -1;
 /// The server also ends a session for an ordinary error that occurs after the commit, such as a
 /// notification that it cannot encode. If the severity is `FATAL` or `PANIC`, but the code does not
 /// describe the end of a session, the status therefore has [`Facts::SEVERAL_STEPS`] and is in doubt.
+/// Other `FATAL` codes, such as `57P05`, keep their verdict. If a proxy may have dropped the
+/// response to a pending request, report [`no_response`](crate::no_response) instead.
 ///
 /// ```
 /// use derrno::{Advice, codes::sqlstate};

@@ -10,7 +10,9 @@ use crate::pointer::{LazyString, exact_string};
 /// `state` is NULL or invalid. With libpq, use derrno_from_libpq().
 ///
 /// A FATAL or PANIC error whose code does not describe the end of a session can follow a commit.
-/// Its status has DERRNO_FACT_SEVERAL_STEPS, and is in doubt.
+/// Its status has DERRNO_FACT_SEVERAL_STEPS, and is in doubt. Other FATAL codes, such as 57P05,
+/// keep their verdict. If a proxy may have dropped the response to a pending request, report
+/// derrno_no_response() instead.
 ///
 /// Each argument is NULL or a NUL-terminated string.
 #[unsafe(no_mangle)]
