@@ -1,5 +1,6 @@
 """The fault matrix's backend for dqlite: three nodes, and a database for each cell."""
 
+import contextlib
 import re
 import struct
 import subprocess
@@ -76,6 +77,14 @@ class Servers(Backend):
     def fail_commit(self, cell, once):
         self.on_leader(cell, Link.sql, DEFERRED.format(cell.key))
         return b"FOREIGN KEY"
+
+    @contextlib.contextmanager
+    def refusing(self, cell):
+        link = Link(until("there is a leader", lambda: leader(self.ports)), TIMEOUT, cell.name)
+        with link.socket:
+            link.sql("BEGIN IMMEDIATE")
+            yield b"database is locked"
+            link.sql("ROLLBACK")
 
     def change_leader(self, cells):
         old, _ = nodes.connect_to_leader()

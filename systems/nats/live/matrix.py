@@ -1,6 +1,8 @@
 """The fault matrix's backend for JetStream: three servers, of which clients see the first."""
 
+import contextlib
 import subprocess
+import types
 
 import servers
 from link import Link
@@ -13,7 +15,9 @@ SHORTEST_WINDOW_NS = 100_000_000
 
 
 def stream_of(cell):
-    return {"leader_change": REPLICATED, "window_ends": cell.name}.get(cell.fault, SINGLE)
+    if cell.fault in ("window_ends", "resumed_late"):
+        return cell.name
+    return REPLICATED if cell.fault == "leader_change" else SINGLE
 
 
 def create(name, replicas):
@@ -31,7 +35,7 @@ class Servers(Backend):
     # A request keeps waiting for its reply while the client reconnects.
     needs_timeout = (
         *Backend.needs_timeout,
-        *("reply_reset", "reply_partial", "reply_refused", "leader_change"),
+        *("reply_reset", "reply_partial", "reply_refused", "rival_reply_lost", "leader_change"),
     )
     absent = NO_COMMIT | NO_SESSION
 
@@ -54,6 +58,7 @@ class Servers(Backend):
         return {name: f"{name}.{key}", f"KV_{name}": f"$KV.{name}.{key}"}
 
     def is_write(self, cell, request):
+        """A request that only mentions the subject, such as a stream lookup, is not the write."""
         subjects = self.subjects(cell, cell.key).values()
         return any(f"PUB {subject} ".encode() in request for subject in subjects)
 
@@ -83,6 +88,22 @@ class Servers(Backend):
         config = servers.ask(f"STREAM.INFO.{cell.name}")["config"]
         servers.ask(f"STREAM.UPDATE.{cell.name}", config | {"duplicate_window": SHORTEST_WINDOW_NS})
         until("the stream has forgotten its IDs", stores_probe)
+
+    @contextlib.contextmanager
+    def refusing(self, cell):
+        """Sends each publish to a subject without a stream, which is how an election looks."""
+
+        def misdirect(_connection, _direction, data):
+            is_write = self.is_write(cell, data)
+            return data.replace(b"PUB ", b"PUB nobody.", 1) if is_write else data
+
+        cell.trap = types.SimpleNamespace(intercept=misdirect)
+        yield b"NATS/1.0 503"
+        cell.trap = None
+
+    def occupy(self, cell):
+        subject = f"$KV.{stream_of(cell)}.{cell.key}"
+        assert Link(self.ports[0], {}).ask(subject, b"rival").status == "not_an_error"
 
     def answer_as_stranger(self, request):
         """Replies as a subscriber that is not a stream, and returns the reply."""

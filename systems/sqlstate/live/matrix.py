@@ -1,5 +1,6 @@
 """The fault matrix's backend for PostgreSQL. Each cell has its own user and schema."""
 
+import contextlib
 import re
 import signal
 import threading
@@ -31,6 +32,12 @@ CREATE FUNCTION fault() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
     RETURN NEW;
 END $$;
 CREATE TRIGGER fault BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION fault();
+"""
+REFUSE = """
+CREATE FUNCTION fault() RETURNS trigger LANGUAGE plpgsql AS
+$$ BEGIN RAISE SQLSTATE '{code}'; END $$;
+CREATE TRIGGER fault BEFORE INSERT ON orders
+FOR EACH ROW WHEN (NEW.item::text = '{key}') EXECUTE FUNCTION fault();
 """
 CHECK_VIOLATION, SERIALIZATION_FAILURE, READ_ONLY = "23514", "40001", "25006"
 IDLE_SESSION_TIMEOUT = "57P05"
@@ -100,6 +107,11 @@ class Servers(Backend):
         action = f"IF {condition} THEN RAISE SQLSTATE '{code}'; END IF"
         self.sql(AT_COMMIT.format(action=action, key=cell.key), cell)
         return error_field(code)
+
+    @contextlib.contextmanager
+    def refusing(self, cell):
+        self.sql(REFUSE.format(code=SERIALIZATION_FAILURE, key=cell.key), cell)
+        yield error_field(SERIALIZATION_FAILURE)
 
     def demote(self, cell):
         self.sql(DEMOTE, cell)

@@ -76,6 +76,8 @@ class Cell:
         self.kind, self.programs, self.program = client.writes[write], programs, programs[0]
         self.name, self.started = f"cell{next(_CELLS):04}", time.monotonic()
         self.dialog, self.outcomes, self.trap, self.key = [], [], None, None
+        self.delay = 0  # of each response, in seconds
+        self.occupied = set()  # the keys of which a rival has stored one copy
         self.responses = collections.defaultdict(bytes)  # by connection
         self.relays = [
             Relay(port, backend.framing, intercept=self._intercept) for port in backend.ports
@@ -83,6 +85,8 @@ class Cell:
 
     def _intercept(self, connection, direction, data):
         if direction == RESPONSES and data:
+            if self.delay:
+                time.sleep(self.delay)
             self.responses[connection] += data
             data = self.backend.rewrite(self, data)
         return self.trap.intercept(connection, direction, data) if self.trap else data
@@ -115,9 +119,9 @@ class Cell:
         self.key = str(next(_KEYS))
         return self.key
 
-    def begin(self, *facts, program=None):
+    def begin(self, *options, program=None):
         """Starts a write of the current key."""
-        self.send(" ".join(("write", self.write, self.key, *facts)), program)
+        self.send(" ".join(("write", self.write, self.key, *options)), program)
 
     def outcome(self, key=None, program=None):
         outcome = self.receive(ALLOWED_COPIES, program)
@@ -152,8 +156,10 @@ class Cell:
                 stack.enter_context(relay.rejecting())
             yield
 
-    def stored(self):
-        return self.backend.count(self, self.key)
+    def stored(self, key=None):
+        """Returns how many copies the client has stored of a key, by default the current one."""
+        key = key or self.key
+        return self.backend.count(self, key) - (key in self.occupied)
 
     def open(self):
         """Connects, and writes a first key. On a busy machine, a short timeout can fail either."""
@@ -179,7 +185,7 @@ class Cell:
     def check_safety(self):
         # Each locked write replaces the one before it.
         for key, outcome in self.outcomes[-1:] if self.kind == LOCKED else self.outcomes:
-            copies = self.backend.count(self, key)
+            copies = self.stored(key)
             if copies not in ALLOWED_COPIES[outcome]:
                 raise Unsafe(f"the outcome of {key} is '{outcome}', but {copies} stored")
 

@@ -2,10 +2,12 @@
 
 import collections
 import contextlib
+import math
 import threading
+import time
 
 from cell import DONE, FAILED, Missed, NoProgress, Unsafe
-from model import LOCKED, RECIPE
+from model import LOCKED, PLAIN, RECIPE
 from process import TIMEOUT, within
 from relay import REQUESTS
 
@@ -14,6 +16,8 @@ WRITES_PER_WRITER = 3
 # How many seconds a fault continues after it has happened, to give a client the chance to make a
 # mistake. No check depends on this.
 GRACE = 1.5
+SLOW_LINK = 0.05  # seconds
+REFUSAL_TIMEOUT_MS = 1500
 SYN_SENT = "02"  # in /proc/net/tcp
 
 
@@ -25,8 +29,13 @@ def fault(function):
 def applies(name, client, write):
     if name == "before_commit":
         return write in client.transactions
-    if name == "window_ends":  # the other recipes use keys that never expire
+    if name in ("window_ends", "resumed_late"):  # the other recipes use keys that never expire
         return write == RECIPE
+    if name == "slow_refusal":
+        return client.writes[write] == PLAIN
+    if name in ("rival", "rival_reply_lost"):
+        is_create_once = (client.system, write) == ("zookeeper", RECIPE)
+        return is_create_once or write.startswith(("create", "claim"))
     return name != "repeated" or client.writes[write] == RECIPE
 
 
@@ -57,7 +66,8 @@ class Trap:
         observe(cell, "the request reached the relay", lambda: self.victim, cell.has_answered)
         if not holds_request:
             observe(cell, "the reply is withheld", lambda: self.reply, lambda: self.is_answered)
-            observe(cell, "the write is stored", cell.stored)
+            if cell.key not in cell.occupied:
+                observe(cell, "the write is stored", cell.stored)
 
     def intercept(self, connection, direction, data):
         if direction == REQUESTS and not data:
@@ -150,6 +160,11 @@ def await_response(cell, marker):
         return any(marker in responses for responses in list(cell.responses.values()))
 
     observe(cell, f"the server sent {marker}", is_sent)
+
+
+def must_fail(cell, reason):
+    if cell.outcome() != FAILED:
+        raise NoProgress(f"{reason}, but the write has not failed")
 
 
 @fault
@@ -282,8 +297,7 @@ def reply_refused(cell):
 def commit_fails(cell):
     marker = cell.backend.fail_commit(cell, once=False)
     cell.begin()
-    if cell.outcome() != FAILED:
-        raise NoProgress("the server rejected the commit, but the write has not failed")
+    must_fail(cell, "the server rejected the commit")
     await_response(cell, marker)
 
 
@@ -383,8 +397,54 @@ def reply_expires(cell):
     cell.finish()
 
 
+def resume(cell, first_sent):
+    cell.begin("resumed", str(math.ceil(1000 * (time.monotonic() - first_sent))))
+
+
 @fault
 def repeated(cell):
-    for facts in (), (), ("resent",):
-        cell.begin(*facts)
+    first_sent = time.monotonic()
+    for _ in range(2):
+        cell.begin()
         cell.finish()
+    resume(cell, first_sent)
+    cell.finish()
+
+
+@fault
+def resumed_late(cell):
+    first_sent = time.monotonic()
+    cell.begin()
+    cell.finish()  # as if the application had crashed before it could record this
+    cell.backend.end_window(cell)
+    resume(cell, first_sent)
+    cell.outcome()
+
+
+@fault
+def slow_refusal(cell):
+    cell.delay = SLOW_LINK
+    with cell.backend.refusing(cell) as marker:
+        cell.begin("timeout", str(REFUSAL_TIMEOUT_MS))
+        must_fail(cell, "the server refused every attempt")
+        await_response(cell, marker)
+    cell.delay = 0
+
+
+def occupy(cell):
+    cell.backend.occupy(cell)
+    cell.occupied.add(cell.key)
+
+
+@fault
+def rival(cell):
+    occupy(cell)
+    cell.begin()
+    must_fail(cell, "a rival holds the name")
+
+
+@fault
+def rival_reply_lost(cell):
+    occupy(cell)
+    Trap(cell, holds_request=False).victim.disconnect(reset=True)
+    must_fail(cell, "a rival holds the name")
