@@ -103,7 +103,8 @@ class Servers(Backend):
 
     def occupy(self, cell):
         subject = f"$KV.{stream_of(cell)}.{cell.key}"
-        assert Link(self.ports[0], {}).ask(subject, b"rival").status == "not_an_error"
+        as_create = {"Nats-Expected-Last-Subject-Sequence": 0}
+        assert Link(self.ports[0], {}).ask(subject, b"rival", as_create).status == "not_an_error"
 
     def answer_as_stranger(self, request):
         """Replies as a subscriber that is not a stream, and returns the reply."""

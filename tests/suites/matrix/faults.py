@@ -52,11 +52,12 @@ def observe(cell, what, happened, unless=lambda: False):
 class Trap:
     """Starts a write, and waits until the relay has withheld the request that commits it, or else
     the reply to that request. With `early`, it catches the first request that has the key.
+    `overtake` is called when that request arrives, before it is forwarded.
     """
 
-    def __init__(self, cell, holds_request, early=False):
+    def __init__(self, cell, holds_request, early=False, overtake=lambda: None):
         self.cell, self.backend = cell, cell.backend
-        self.holds_request, self.early = holds_request, early
+        self.holds_request, self.early, self.overtake = holds_request, early, overtake
         self.sent, self.writers = collections.defaultdict(bytes), set()
         self.victim, self.request, self.reply = None, b"", b""
         self.is_retried = self.is_released = self.is_answered = False
@@ -89,7 +90,9 @@ class Trap:
             is_blocked = connection in self.writers and (
                 self.early or self.backend.commits(self.cell, self.sent[connection])
             )
-            self.victim = connection if is_blocked else None
+            if is_blocked:
+                self.overtake()
+                self.victim = connection
         if is_blocked and self.holds_request and not self.is_released:
             self.request += data
             return b""
@@ -445,6 +448,6 @@ def rival(cell):
 
 @fault
 def rival_reply_lost(cell):
-    occupy(cell)
-    Trap(cell, holds_request=False).victim.disconnect(reset=True)
+    # The rival comes at the last moment, so that a client that reads first still has to write.
+    Trap(cell, holds_request=False, overtake=lambda: occupy(cell)).victim.disconnect(reset=True)
     must_fail(cell, "a rival holds the name")
