@@ -86,7 +86,9 @@ class Servers(Backend):
 
         until("the probe is stored", stores_probe)
         config = servers.ask(f"STREAM.INFO.{cell.name}")["config"]
-        servers.ask(f"STREAM.UPDATE.{cell.name}", config | {"duplicate_window": SHORTEST_WINDOW_NS})
+        # The purge that an update starts can still see the previous window, so there are two.
+        for window in 2 * SHORTEST_WINDOW_NS, SHORTEST_WINDOW_NS:
+            servers.ask(f"STREAM.UPDATE.{cell.name}", config | {"duplicate_window": window})
         until("the stream has forgotten its IDs", stores_probe)
 
     @contextlib.contextmanager
