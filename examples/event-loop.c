@@ -148,6 +148,7 @@ int main(int argc, char **argv) {
 
     derrno_retry_init(&job.retry, (struct derrno_retry_options){
         .timeout_ms = 30000,
+        .operation = DERRNO_OP_SINGLE_WRITE,
         .verify = start_verifying,
         .arg = &job,
     });

@@ -23,7 +23,8 @@ enum { DUPLICATE_WINDOW_MS = 120000 }; // must match the stream; this is the ser
 static natsConnection *connect_to(const char *url) {
     natsConnection *nc = NULL;
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS, .operation = DERRNO_OP_NEW_SESSION) {
+    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS,
+                 .operation = DERRNO_OP_READ | DERRNO_OP_NEW_SESSION) {
         derrno_retry_report(&retry, derrno_from_nats_connect(natsConnection_ConnectTo(&nc, url)));
     }
     if (derrno_retry_outcome(&retry) != DERRNO_DONE) {
@@ -39,7 +40,7 @@ static enum derrno_outcome publish(natsConnection *nc, jsCtx *js, const char *su
     const bool has_id = id != NULL && id[strspn(id, " \t\r\n")] != '\0'; // a blank ID is no key
     struct derrno_retry retry;
     DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS, .facts = facts,
-                 .operation = has_id ? DERRNO_OP_UNIQUE : DERRNO_OP_WRITE,
+                 .operation = has_id ? DERRNO_OP_UNIQUE : DERRNO_OP_SINGLE_WRITE,
                  .dedup_window_ms = has_id ? DUPLICATE_WINDOW_MS : 0) {
         // nats.c would buffer the message, and could deliver it after the duplicate window.
         if (natsConnection_IsReconnecting(nc)) {

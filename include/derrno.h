@@ -8,7 +8,7 @@
 // verdict, which describes what happened, what to do, and whether a write may have been applied:
 //
 //     derrno_verdict verdict = derrno_classify(derrno_from_sqlite(db, rc));
-//     if (derrno_may_retry(verdict, DERRNO_OP_WRITE)) ...
+//     if (derrno_may_retry(verdict, DERRNO_OP_SINGLE_WRITE)) ...
 //
 // vendor: if library
 //     <derrno/SYSTEM.h>       a system's constants, adapters and lookups, such as <derrno/dqlite.h>
@@ -139,9 +139,12 @@
 #define DERRNO_LOST_HANDLE 5
 #define DERRNO_LOST_NODE 6
 
-// Operations: what a second copy of a request would do. Zero means a write.
-// Pick one of the first five, and add any of the last three with |.
-#define DERRNO_OP_WRITE 0x80 // a second copy would be applied again
+// Operations: what an attempt does. There is no default. Pick one of the first six, and add
+// any of the last three with |.
+//
+// An attempt is a single write if it makes one write, builds it inside the attempt, and waits
+// for its acknowledgment, and that write is the last thing that can fail.
+#define DERRNO_OP_SINGLE_WRITE 0x80 // a second copy would be applied again
 #define DERRNO_OP_READ 0x01 // the request changes nothing
 #define DERRNO_OP_IDEMPOTENT 0x02 // a second copy is harmless, even after later writes
 #define DERRNO_OP_UNIQUE 0x04 // the server rejects or drops a second copy, because of a key or ID

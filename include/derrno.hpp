@@ -145,7 +145,7 @@ public:
 
     bool is_unlisted() const noexcept { return ::derrno_is_unlisted(bits_); }
     bool is_ok() const noexcept { return ::derrno_is_ok(bits_); }
-    bool may_retry(int operation = DERRNO_OP_WRITE) const noexcept {
+    bool may_retry(int operation = DERRNO_OP_SINGLE_WRITE) const noexcept {
         return ::derrno_may_retry(bits_, operation);
     }
 

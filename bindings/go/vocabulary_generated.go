@@ -318,10 +318,10 @@ func (x Facts) MarshalText() ([]byte, error) { return []byte(x.String()), nil }
 func (x *Facts) UnmarshalText(text []byte) error { return factsNames.parse(x, text) }
 
 const (
-	// A second copy would be applied again. The request is retried only after errors that show
-	// that it was not applied. This is the default.
-	OpWrite Operation = 128
-	// The request changes nothing, so it is never in doubt.
+	// The attempt makes one write, builds it inside the attempt, and waits for its acknowledgment,
+	// and that write is the last thing that can fail. Only then does "failed" mean "not applied".
+	OpSingleWrite Operation = 128
+	// The request changes nothing, so it is never in doubt, and continues in a new session.
 	OpRead Operation = 1
 	// A second copy is harmless, even if it arrives after later writes.
 	OpIdempotent Operation = 2
@@ -331,19 +331,19 @@ const (
 	// The request has several steps that are not rolled back together. Any failure after sending
 	// leaves it in doubt.
 	OpSeveralSteps Operation = 8
-	// States that each attempt runs a whole transaction, so that it is also retried after a
-	// conflict or a rollback. A statement in autocommit mode is a whole transaction.
+	// The attempt runs one whole transaction, and its commit is the last thing that can fail. See
+	// transaction, which adds the same statement to another operation.
 	OpTransaction Operation = 16
 	// States that each attempt reads the current value or version before it writes, as a
 	// compare-and-set does, so that it is also retried after a conflict.
 	OpRereads Operation = 32
 	// States that the request may continue in a new session, which you open before the next
 	// attempt. Do not use this if the request relies on a lock, an ephemeral node or a transaction
-	// that the old session held.
+	// that the old session held. A read needs this only to continue with a new handle or node.
 	OpNewSession Operation = 64
 )
 
-var operationNames = flags[Operation]{{128, "write"}, {1, "read"}, {2, "idempotent"}, {4, "unique"}, {8, "several_steps"}, {16, "transaction"}, {32, "rereads"}, {64, "new_session"}}
+var operationNames = flags[Operation]{{128, "single_write"}, {1, "read"}, {2, "idempotent"}, {4, "unique"}, {8, "several_steps"}, {16, "transaction"}, {32, "rereads"}, {64, "new_session"}}
 
 // String returns the names in snake case, separated by "|", or "none".
 func (x Operation) String() string { return operationNames.format(x) }

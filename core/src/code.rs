@@ -38,7 +38,7 @@ use crate::domain::Domain;
 ///
 /// ```compile_fail,E0277
 /// use derrno::{Operation, no_response, retry};
-/// retry(std::time::Duration::ZERO, Operation::WRITE, || Err::<(), _>(no_response().code()));
+/// retry(std::time::Duration::ZERO, Operation::SINGLE_WRITE, || Err::<(), _>(no_response().code()));
 /// ```
 ///
 /// And only [`Status::from_code`](crate::Status::from_code) turns it into a status, never `?`:

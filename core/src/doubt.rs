@@ -154,6 +154,11 @@ flags! { Facts: u16 {
 impl Facts {
     /// No facts.
     pub const NONE: Facts = Facts(0);
+
+    /// Returns whether one of these facts adds a reason for doubt.
+    pub(crate) const fn adds_doubt(self) -> bool {
+        self.0 as u8 >> ADDED_SHIFT & ADDED_REASONS != 0
+    }
 }
 
 /// The reasons why a failed write may have been applied. `Display` states them in one sentence.
@@ -242,6 +247,15 @@ impl Doubt {
             Doubt::NONE
         } else {
             Doubt(remaining | added)
+        }
+    }
+
+    /// Returns the facts that clear all of these reasons, or none if one of them is unknown.
+    pub(crate) const fn cleared_by(self) -> Facts {
+        if self.0 & !KNOWN_REASONS == 0 {
+            Facts(self.0 as u16)
+        } else {
+            Facts::NONE
         }
     }
 

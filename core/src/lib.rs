@@ -22,7 +22,7 @@
 //! assert_eq!(verdict.advice(), Advice::RECONNECT);
 //! assert_eq!(verdict.lost(), Lost::LINK); // the session is still alive, so keep the handle
 //! assert_eq!(verdict.effect(), Effect::MAYBE_APPLIED);
-//! assert!(!verdict.may_retry(Operation::WRITE)); // a retry could apply the write twice
+//! assert!(!verdict.may_retry(Operation::SINGLE_WRITE)); // a retry could apply the write twice
 //!
 //! // A read has nothing to apply twice.
 //! assert!(verdict.may_retry(Operation::READ));

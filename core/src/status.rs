@@ -258,6 +258,9 @@ pub const fn no_response() -> Status {
 
 /// The number of `errno::NO_RESPONSE`, for builds without that module.
 pub(crate) const NO_RESPONSE: i32 = 1100;
+/// `errno::CALLER_TIMEOUT`, likewise.
+#[cfg(any(feature = "std", feature = "embedded-hal-async"))]
+pub(crate) const CALLER_TIMEOUT: Status = Status::new(Domain::ERRNO, 1101);
 
 #[cfg(test)]
 mod tests {

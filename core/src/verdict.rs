@@ -86,8 +86,8 @@ impl Verdict {
     }
 
     /// Applies all the facts about a call. Applying them one after another would let a later fact
-    /// undo a more cautious one, which is why the public API collects them in a `Status`.
-    #[doc(hidden)]
+    /// undo a more cautious one, so prefer [`Status::with_facts`](crate::Status::with_facts), which
+    /// collects them.
     #[cfg_attr(target_pointer_width = "64", inline)]
     #[must_use]
     pub const fn given(self, facts: Facts) -> Verdict {

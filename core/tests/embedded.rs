@@ -118,11 +118,15 @@ fn a_failed_bus_transfer_may_have_been_applied() {
             "{row:?}"
         );
     }
-    assert!(!ErrorKind::TimedOut.verdict().may_retry(Operation::WRITE));
+    assert!(
+        !ErrorKind::TimedOut
+            .verdict()
+            .may_retry(Operation::SINGLE_WRITE)
+    );
     assert!(
         tcp::ConnectError::TimedOut
             .verdict()
-            .may_retry(Operation::WRITE)
+            .may_retry(Operation::SINGLE_WRITE)
     );
 }
 

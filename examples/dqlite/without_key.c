@@ -8,7 +8,7 @@
 enum derrno_outcome exec_without_key(struct client *client, const char *sql) {
     struct derrno_retry retry;
     DERRNO_RETRY(&retry, .timeout_ms = 30000,
-                 .operation = DERRNO_OP_WRITE | DERRNO_OP_NEW_SESSION) {
+                 .operation = DERRNO_OP_SINGLE_WRITE | DERRNO_OP_NEW_SESSION) {
         if (derrno_retry_lost_leader(&retry) ||
             derrno_lost_includes(derrno_retry_lost(&retry), DERRNO_LOST_LINK)) {
             client_close(client);

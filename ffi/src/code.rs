@@ -76,13 +76,6 @@ extern "C" fn classify_slowly(status: derrno_status) -> derrno_verdict {
     Status::from(status).verdict().bits()
 }
 
-/// `DERRNO_OP_WRITE`, which has a bit of its own in C.
-/// cbindgen:ignore
-const WRITE_BIT: u8 = 0x80;
-/// The bits of the other four operations.
-/// cbindgen:ignore
-const OTHER_OPERATIONS: u8 = 0x0f;
-
 /// Returns whether the retry loop would make another attempt if this were the verdict of the first
 /// one. `operation` is made of DERRNO_OP_* values.
 ///
@@ -91,11 +84,8 @@ const OTHER_OPERATIONS: u8 = 0x0f;
 /// succeeds, whatever the later errors say.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, operation: c_int) -> bool {
-    let bits = match u8::try_from(operation) {
-        Ok(bits) if bits & OTHER_OPERATIONS == 0 => bits & !WRITE_BIT,
-        Ok(bits) => bits,
-        Err(_) => return false,
-    };
+    // Zero is an invalid operation too.
+    let bits = u16::try_from(operation).unwrap_or(0);
     Verdict::from_bits(verdict).may_retry(Operation::from_bits(bits))
 }
 

@@ -37,10 +37,12 @@ pub struct derrno_request_options {
     pub min_pause_ms: u32,
     pub max_pause_ms: u32,
     pub dedup_window_ms: u32,
+    pub key_age_ms: u32,
     pub facts: u16,
-    pub operation: u8,
+    pub operation: u16,
     pub can_verify: bool,
-    pub reserved: [u32; 3],
+    pub resumed: bool,
+    pub reserved: [u16; 3],
 }
 
 /// See [`Request::new`].
@@ -56,6 +58,8 @@ pub extern "C" fn derrno_request_init(
     options.min_pause_ms = given.min_pause_ms;
     options.max_pause_ms = given.max_pause_ms;
     options.dedup_window_ms = given.dedup_window_ms;
+    options.resumed = given.resumed;
+    options.key_age_ms = given.key_age_ms;
     request.write(Request::new(&options, now));
 }
 
@@ -162,10 +166,10 @@ pub extern "C" fn derrno_request_lost_leader(request: &Request) -> bool {
     request.lost_leader()
 }
 
-/// See [`Request::remaining_ms`].
+/// See [`Request::missing_facts`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_remaining_ms(request: &Request, now: u32) -> u32 {
-    request.remaining_ms(now)
+pub extern "C" fn derrno_request_missing_facts(request: &Request) -> u16 {
+    request.missing_facts().bits()
 }
 
 /// See [`retry_after::http`].

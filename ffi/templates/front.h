@@ -8,7 +8,7 @@
 // verdict, which describes what happened, what to do, and whether a write may have been applied:
 //
 //     derrno_verdict verdict = derrno_classify(derrno_from_sqlite(db, rc));
-//     if (derrno_may_retry(verdict, DERRNO_OP_WRITE)) ...
+//     if (derrno_may_retry(verdict, DERRNO_OP_SINGLE_WRITE)) ...
 //
 // vendor: if library
 //     <derrno/SYSTEM.h>       a system's constants, adapters and lookups, such as <derrno/dqlite.h>

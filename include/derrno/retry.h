@@ -4,7 +4,7 @@
 // was applied.
 //
 //     struct derrno_retry retry;
-//     DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_WRITE) {
+//     DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_SINGLE_WRITE) {
 //         int rc = sqlite3_exec(db, "INSERT INTO jobs VALUES ('backup')", NULL, NULL, NULL);
 //         derrno_retry_report(&retry, derrno_from_sqlite(db, rc));
 //     }
@@ -51,23 +51,25 @@ enum derrno_outcome {
 
 struct derrno_retry;
 
-// The options for one request. All members are optional. Any objects that they point to must
+// The options for one request. Only `operation` is required. Any objects that they point to must
 // outlive the loop. Finite times are capped at 24.8 days.
 //
-// In these cases, the request fails before its first attempt with DERRNO_STOP_INVALID_OPTIONS:
+// In these cases, the request stops before its first attempt with DERRNO_STOP_INVALID_OPTIONS:
 //
 // - A time is negative, or `min_pause_ms` exceeds `max_pause_ms`.
-// - `operation` has two operations or a fact, or `facts` has an operation.
+// - `operation` has no operation, two operations or a fact, or `facts` has an operation.
 // - DERRNO_OP_UNIQUE has _REREADS, or DERRNO_OP_SEVERAL_STEPS has _REREADS or _TRANSACTION.
 // - `verify` is set for DERRNO_OP_READ or DERRNO_OP_SEVERAL_STEPS.
 // - `facts` has _NOT_SENT; _READ or _SEVERAL_STEPS without the operation of the same name; or
-//   _BEFORE_COMMIT with DERRNO_OP_TRANSACTION or DERRNO_OP_NEW_SESSION.
+//   _BEFORE_COMMIT with DERRNO_OP_READ, DERRNO_OP_TRANSACTION or DERRNO_OP_NEW_SESSION.
 // - `dedup_window_ms` is set for an operation other than DERRNO_OP_UNIQUE.
+// - `resumed` is set for an operation other than DERRNO_OP_UNIQUE and DERRNO_OP_IDEMPOTENT, or
+//   without `key_age_ms` for a key that expires.
 struct derrno_retry_options {
     // How long to keep retrying, or DERRNO_FOREVER. A timeout of zero allows a single attempt. The
     // timeout does not interrupt an attempt, so set a timeout in your client too.
     int32_t timeout_ms;
-    // What a second copy of the request would do: see the DERRNO_OP_* values in <derrno.h>.
+    // What an attempt does: see the DERRNO_OP_* values in <derrno.h>.
     int operation;
     // The DERRNO_FACT_* values that hold for every attempt.
     uint32_t facts;
@@ -83,9 +85,15 @@ struct derrno_retry_options {
     // longest pause of zero sets no limit beyond that of the backoff.
     int32_t min_pause_ms, max_pause_ms;
     // How long the server remembers the key of a DERRNO_OP_UNIQUE request: DERRNO_FOREVER for a
-    // primary key or a path. If the timeout exceeds half of the window, or one minute if the window
-    // is zero, the request fails with DERRNO_STOP_DEDUP_WINDOW.
+    // primary key or a path. Zero means two minutes. A write in doubt is resent only during the
+    // first half of the window, and then stops with DERRNO_STOP_DEDUP_WINDOW.
     int32_t dedup_window_ms;
+    // Set this to repeat a call that ended in doubt, or was interrupted by a crash. The request
+    // starts in doubt, and stays so if its options are refused.
+    bool resumed;
+    // How long ago the key of a resumed request was first sent, and at least 1. A key that expires
+    // requires it. Any value but zero implies `resumed`.
+    int32_t key_age_ms;
     // A cancellation flag. When it becomes nonzero, the request is cancelled within 100 ms, or as
     // soon as the attempt in flight is reported. A signal handler can set the flag directly;
     // another thread must use an atomic store.
@@ -108,8 +116,7 @@ struct derrno_attempt {
 struct derrno_retry {
     struct derrno_request request_;
     struct derrno_status status_;
-    uint16_t facts_;
-    uint8_t operation_;
+    uint16_t facts_, operation_;
     bool running_; // the request has been initialized, and DERRNO_FINISHED has not been returned
     bool awaiting_report_;
     struct derrno_budget *budget_;
@@ -241,22 +248,21 @@ static inline void derrno_retry_cancel(struct derrno_retry *retry) {
 // Starts a request and its timeout, for derrno_retry_poll(). `retry` need not be initialized.
 static inline void derrno_retry_init(struct derrno_retry *retry,
                                      struct derrno_retry_options options) {
-    // The state machine checks the rest, and rejects an operation with every bit set.
-    const int others =
-        DERRNO_OP_READ | DERRNO_OP_IDEMPOTENT | DERRNO_OP_UNIQUE | DERRNO_OP_SEVERAL_STEPS;
-    const int forbidden = ~UINT8_MAX | (options.operation & DERRNO_OP_WRITE ? others : 0);
+    // The state machine checks the rest, and rejects the operation zero.
     const bool is_valid = (options.timeout_ms | options.min_pause_ms | options.max_pause_ms |
-                           options.dedup_window_ms) >= 0 &&
-                          !(options.operation & forbidden) &&
+                           options.dedup_window_ms | options.key_age_ms) >= 0 &&
+                          !(options.operation & ~UINT16_MAX) &&
                           !(options.facts & ~DERRNO_ALL_FACTS_);
     const struct derrno_request_options converted = {
         derrno_retry_time_(options.timeout_ms),
         DERRNO_CAST(uint32_t, options.min_pause_ms),
         DERRNO_CAST(uint32_t, options.max_pause_ms),
         derrno_retry_time_(options.dedup_window_ms),
+        DERRNO_CAST(uint32_t, options.key_age_ms),
         DERRNO_CAST(uint16_t, options.facts >> DERRNO_FACT_SHIFT_),
-        DERRNO_CAST(uint8_t, is_valid ? options.operation & ~DERRNO_OP_WRITE : UINT8_MAX),
+        DERRNO_CAST(uint16_t, is_valid ? options.operation : 0),
         options.verify != DERRNO_NULL_,
+        options.resumed,
         {0, 0, 0}};
 #ifdef __cplusplus
     *retry = derrno_retry();
@@ -365,13 +371,6 @@ static inline uint32_t derrno_retry_attempts(const struct derrno_retry *retry) {
     return derrno_request_attempts(&retry->request_);
 }
 
-// Returns the number of milliseconds until the timeout expires: 0 if it has expired, or
-// DERRNO_FOREVER if there is none.
-static inline int32_t derrno_retry_remaining_ms(const struct derrno_retry *retry) {
-    const uint32_t ms = derrno_request_remaining_ms(&retry->request_, derrno_port_now_());
-    return ms == UINT32_MAX ? DERRNO_FOREVER : DERRNO_CAST(int32_t, ms);
-}
-
 // --- Reading the result --------------------------------------------------------------------------
 
 // Returns whether the request was applied. The result is valid at any time, including after
@@ -420,7 +419,7 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
         "the retry API was misused",
         "only a whole transaction, or a request that rereads, can be retried",
         "the retry options are invalid or contradict each other",
-        "the timeout exceeds half of the deduplication window",
+        "the server may have forgotten the key",
         "the retry budget is exhausted",
     };
     const enum derrno_outcome outcome = derrno_retry_outcome(retry);

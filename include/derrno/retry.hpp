@@ -68,7 +68,7 @@ public:
     }
     template <class Rep, class Period>
     retry_options(std::chrono::duration<Rep, Period> timeout) noexcept
-        : retry_options(timeout, DERRNO_OP_WRITE) {}
+        : retry_options(timeout, DERRNO_OP_SINGLE_WRITE) {}
     retry_options(detail::milliseconds timeout, int operation, budget &shared) noexcept
         : retry_options(timeout, operation) {
         options_.budget = shared.get();
@@ -153,7 +153,6 @@ public:
     std::uint8_t lost() const noexcept { return ::derrno_retry_lost(&state_); }
     bool lost_leader() const noexcept { return ::derrno_retry_lost_leader(&state_); }
     std::uint32_t attempts() const noexcept { return ::derrno_retry_attempts(&state_); }
-    std::int32_t remaining_ms() const noexcept { return ::derrno_retry_remaining_ms(&state_); }
 
     ::derrno_outcome outcome() const noexcept { return ::derrno_retry_outcome(&state_); }
     ::derrno_stop_reason stop_reason() const noexcept {

@@ -25,7 +25,7 @@ enum derrno_stop_reason {
     // The request met a conflict or was rolled back; see DERRNO_OP_TRANSACTION and _REREADS.
     DERRNO_STOP_CONFLICT,
     DERRNO_STOP_INVALID_OPTIONS, // An option is invalid or contradicts another. Nothing was sent.
-    DERRNO_STOP_DEDUP_WINDOW, // The timeout exceeds half of `dedup_window_ms`. Nothing was sent.
+    DERRNO_STOP_DEDUP_WINDOW, // A write in doubt has used up half of `dedup_window_ms`.
     DERRNO_STOP_BUDGET // The budget denied a retry.
 };
 
@@ -96,10 +96,12 @@ struct derrno_request_options {
     uint32_t min_pause_ms;
     uint32_t max_pause_ms;
     uint32_t dedup_window_ms;
+    uint32_t key_age_ms;
     uint16_t facts; // as in struct derrno_status
-    uint8_t operation; // without the bit of DERRNO_OP_WRITE
+    uint16_t operation;
     bool can_verify;
-    uint32_t reserved[3]; // must be zero
+    bool resumed;
+    uint16_t reserved[3]; // must be zero
 };
 
 // The results of derrno_request_poll(). Any other value is a delay in milliseconds.
@@ -129,7 +131,8 @@ uint8_t derrno_request_stop_reason(const struct derrno_request *request);
 uint32_t derrno_request_attempts(const struct derrno_request *request);
 uint8_t derrno_request_lost(const struct derrno_request *request);
 bool derrno_request_lost_leader(const struct derrno_request *request);
-uint32_t derrno_request_remaining_ms(const struct derrno_request *request, uint32_t now);
+// Returns the facts that would have kept the request out of doubt, as in struct derrno_status.
+uint16_t derrno_request_missing_facts(const struct derrno_request *request);
 
 #ifdef __cplusplus
 }

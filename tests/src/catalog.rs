@@ -128,7 +128,7 @@ pub fn parents(row: &Row) -> String {
 #[must_use]
 pub fn retry_decision(verdict: Verdict) -> &'static str {
     match (
-        verdict.may_retry(Operation::WRITE.new_session()),
+        verdict.may_retry(Operation::SINGLE_WRITE.new_session()),
         verdict.may_retry(Operation::IDEMPOTENT.new_session()),
     ) {
         (true, _) => "yes",

@@ -178,9 +178,9 @@ impl Suite {
                 .with_advice(Advice::from_number(low))
                 .with_lost(Lost::from_number(low >> 4))
                 .with_effect(Effect::from_number(high));
-            let retries = verdict.may_retry(Operation::WRITE);
+            let retries = (0..=0x100).map(|bits| verdict.may_retry(Operation::from_bits(bits)));
             self.call('R', [verdict.bits().into(), (number % 20).into()], [])
-                .expected = u8::from(retries).to_string();
+                .expected = retries.map(|yes| if yes { '1' } else { '0' }).collect();
         }
     }
 

@@ -14,7 +14,7 @@ pub(crate) fn parse(
 ) -> PyResult<Operation> {
     let plain = match name {
         "read" => Operation::READ,
-        "write" => Operation::WRITE,
+        "write" => Operation::SINGLE_WRITE,
         "idempotent" => Operation::IDEMPOTENT,
         "unique" => Operation::UNIQUE,
         "several_steps" => Operation::SEVERAL_STEPS,

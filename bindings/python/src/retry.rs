@@ -25,10 +25,6 @@ fn ms(seconds: f64) -> u32 {
     ((seconds * 1000.0).round() as u32).min(FOREVER - 1)
 }
 
-fn seconds(ms: u32) -> f64 {
-    f64::from(ms) / 1000.0
-}
-
 /// Returns the process-wide monotonic time in milliseconds. The value wraps around at 2^32.
 #[pyfunction]
 pub(crate) fn now() -> u32 {
@@ -137,7 +133,7 @@ impl Request {
     fn new(options: &Options, budget: Option<Py<Budget>>, resent: bool, now: u32) -> Request {
         let mut options = options.0;
         if resent {
-            options.facts |= Facts::RESENT;
+            options.resumed = true;
         }
         Request {
             state: Mutex::new(retry::Request::new(&options, now)),
@@ -172,11 +168,6 @@ impl Request {
     #[getter]
     fn lost_leader(&self) -> bool {
         lock(&self.state).lost_leader()
-    }
-
-    fn remaining(&self, now: u32) -> Option<f64> {
-        let remaining = lock(&self.state).remaining_ms(now);
-        (remaining != FOREVER).then(|| seconds(remaining))
     }
 
     /// Returns the name of the next step, and the delay in milliseconds if the step is "wait".
@@ -221,7 +212,8 @@ impl Request {
 
     /// Records an attempt that the application ended without changing anything.
     fn report_not_applied(&self, now: u32) {
-        let mut failure = Failure::new(&Status::new(derrno::Domain::new(0), 0)).unsent();
+        let mut failure = Failure::new(&Status::new(derrno::Domain::new(0), 0));
+        failure.unsent = true;
         failure.verdict = Verdict::from_kind(Kind::FAILED_PRECONDITION);
         lock(&self.state).report_failure(&failure, self.budget(), now, 0);
     }

@@ -44,7 +44,7 @@ use crate::verdict::Verdict;
 ///
 /// let error = LockError(Status::from_code(zookeeper::THROTTLEDOP).with_facts(Facts::RESENT));
 /// assert_eq!(error.code(), zookeeper::THROTTLEDOP);
-/// assert!(!error.verdict().may_retry(Operation::WRITE)); // an earlier copy may have been applied
+/// assert!(!error.verdict().may_retry(Operation::SINGLE_WRITE)); // an earlier copy may have been applied
 /// ```
 ///
 /// The trait is not dyn compatible; use a [`Status`] to hold any error.

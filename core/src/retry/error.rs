@@ -4,7 +4,7 @@ use core::error::Error;
 use core::fmt;
 
 use super::outcome::{Outcome, StopReason};
-use crate::{Doubt, Status};
+use crate::{Doubt, Facts, Status};
 
 /// The error of a request that failed or is in doubt.
 ///
@@ -14,10 +14,13 @@ use crate::{Doubt, Status};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RetryError<E> {
     /// Why the loop stopped.
-    pub reason: StopReason,
+    pub stop_reason: StopReason,
     /// Why the request may have been applied, taking all attempts into account. It is
     /// [`Doubt::NONE`] if the request definitely failed.
     pub doubt: Doubt,
+    /// The facts that would have kept the request out of doubt. State those that are true of your
+    /// deployment with [`Retry::facts`](super::Retry::facts).
+    pub missing_facts: Facts,
     /// The number of attempts.
     pub attempts: u32,
     /// The status of the last attempt; `None` if no attempt was made. Its verdict says nothing
@@ -27,7 +30,7 @@ pub struct RetryError<E> {
 }
 
 impl<E> RetryError<E> {
-    /// Returns the error of the last attempt, or `None` if no attempt was made.
+    /// Returns the error of the last attempt, or `None` if there was none or it was abandoned.
     pub fn last_error(&self) -> Option<&E> {
         self.last.as_ref().map(|last| &last.0)
     }
@@ -51,7 +54,7 @@ impl<E> fmt::Display for RetryError<E> {
         } else {
             Outcome::Failed
         };
-        let (attempts, reason) = (self.attempts, self.reason);
+        let (attempts, reason) = (self.attempts, self.stop_reason);
         let plural = if attempts == 1 { "" } else { "s" };
         write!(f, "{outcome} after {attempts} attempt{plural} ({reason})")?;
         if let Some(status) = self.status {
@@ -60,6 +63,14 @@ impl<E> fmt::Display for RetryError<E> {
         // For an unknown reason, the sentence would only repeat "in doubt".
         if self.in_doubt() && !self.doubt.contains(Doubt::UNKNOWN) {
             write!(f, ". {}", self.doubt)?;
+        }
+        let mut separator = " Facts that would settle this, if true:";
+        for name in self.missing_facts.names() {
+            write!(f, "{separator} {name}")?;
+            separator = ",";
+        }
+        if self.missing_facts != Facts::NONE {
+            f.write_str(".")?;
         }
         Ok(())
     }

@@ -1,7 +1,7 @@
 //! Retries a request until a deadline, and reports whether it is *done*, *failed* or *in doubt*.
 //!
-//! You supply a timeout and an [`Operation`], which says what a second copy of the request would
-//! do. The error codes decide the rest. The [`Outcome`] takes all attempts into account.
+//! You supply a timeout and an [`Operation`], which says what an attempt does. The
+//! error codes decide the rest. The [`Outcome`] takes all attempts into account.
 //!
 //! `Retry` implements the loop. It requires the `std` feature, or `embedded-hal-async` on a device.
 //! For a guide, see `docs/RETRY.md` in the repository.
@@ -71,5 +71,5 @@ pub use safety::Verification;
 pub use {
     clock::Clock,
     error::RetryError,
-    run::{Attempt, Retry},
+    run::{AsyncVerifier, Attempt, Retry},
 };

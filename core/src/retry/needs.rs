@@ -21,6 +21,8 @@ const NEW_SESSION: u8 = 16;
 const TRANSACTION: u8 = 32;
 /// The request is a single call, which can be continued.
 const ONE_CALL: u8 = 64;
+/// The caller replaces the client, or connects to another node.
+const NEW_HANDLE: u8 = 128;
 
 /// Builds an array of bytes from a function of the index.
 macro_rules! table {
@@ -42,7 +44,7 @@ const LOSSES: usize = Lost::MASK as usize + 1;
 /// The needs of each advice and effect, if everything is lost.
 const BY_ADVICE: [u8; ADVICES_AND_EFFECTS] = table!(ADVICES_AND_EFFECTS, |index| {
     let in_doubt = index / ADVICES as u8 != Effect::NOT_APPLIED.number();
-    let resend = RESEND | NEW_SESSION | TRANSACTION | when(in_doubt, SECOND_COPY);
+    let resend = RESEND | NEW_SESSION | NEW_HANDLE | TRANSACTION | when(in_doubt, SECOND_COPY);
     match Advice::from_number(index) {
         Advice::RETRY_NOW | Advice::BACKOFF | Advice::REFRESH | Advice::RECONNECT => resend,
         Advice::REDO => resend | REDO,
@@ -55,18 +57,21 @@ const BY_ADVICE: [u8; ADVICES_AND_EFFECTS] = table!(ADVICES_AND_EFFECTS, |index|
 const BY_LOST: [u8; LOSSES] = table!(LOSSES, |number| {
     let lost = Lost::from_number(number);
     !when(!lost.includes(Lost::SESSION), NEW_SESSION)
+        & !when(!lost.includes(Lost::HANDLE), NEW_HANDLE)
         & !when(!matches!(lost, Lost::TRANSACTION), TRANSACTION)
 });
 
-/// What each operation lacks.
+/// What each operation lacks. The entry for zero is that of an invalid operation.
 const LACKS: [u8; 1 << u8::BITS] = table!(1 << u8::BITS, |bits| {
-    let operation = Operation::from_bits(bits);
+    let operation = Operation::from_bits(bits as u16);
+    let is_repeatable = operation.copy_is_harmless() || operation.is(Operation::READ);
     IMPOSSIBLE
         | when(!operation.is_valid(), RESEND | ONE_CALL)
         | when(operation.is(Operation::SEVERAL_STEPS), RESEND)
-        | when(operation.is(Operation::WRITE), SECOND_COPY)
+        | when(!is_repeatable, SECOND_COPY)
         | when(!operation.retries_conflicts(), REDO)
         | when(!operation.accepts_new_session(), NEW_SESSION)
+        | when(!operation.accepts_new_handle(), NEW_HANDLE)
         | when(!operation.is_transaction(), TRANSACTION)
         | when(!operation.is_one_call(), ONE_CALL)
 });
@@ -84,7 +89,9 @@ impl Verdict {
         let needs = BY_ADVICE[index]
             & BY_LOST[self.lost().number() as usize]
             & !when(matches!(self.kind(), Kind::BUSY), TRANSACTION);
+        let bits = operation.bits() as usize;
+        let lacks = LACKS[if bits < LACKS.len() { bits } else { 0 }];
         // `&` rather than `&&`, which would be a branch.
-        (needs & LACKS[operation.bits() as usize] == 0) & !self.is_unlisted() & !self.is_ok()
+        (needs & lacks == 0) & !self.is_unlisted() & !self.is_ok()
     }
 }

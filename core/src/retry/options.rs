@@ -3,22 +3,21 @@
 use core::time::Duration;
 
 use super::operation::Operation;
-use super::outcome::StopReason;
 use super::retry_after::NEVER;
-use crate::{Facts, Status, ToStatus, Verdict};
+use crate::{Advice, Facts, Status, ToStatus, Verdict};
 
 /// The value of [`Options::timeout_ms`] or [`Options::dedup_window_ms`] that never expires.
 pub const FOREVER: u32 = u32::MAX;
 
-/// The longest timeout of a unique request that states no deduplication window. A timeout does not
-/// show which system it came from, so this is safe for the shortest default window, JetStream's.
-const MAX_UNSTATED_TIMEOUT_MS: u32 = 60_000;
+/// The deduplication window of a unique request that states none. A timeout does not show which
+/// system it came from, so this is the shortest default window, JetStream's.
+const UNSTATED_WINDOW_MS: u32 = 120_000;
 
 /// The options of a [`Request`](super::Request). Times are in milliseconds, and finite times are
 /// capped at 24.8 days.
 ///
-/// A request whose options contradict each other fails before its first attempt, with
-/// [`StopReason::InvalidOptions`]. These are the contradictions:
+/// A request whose options contradict each other stops before its first attempt, with
+/// [`InvalidOptions`](super::StopReason::InvalidOptions). These are the contradictions:
 ///
 /// - `UNIQUE` with `rereads`, or `SEVERAL_STEPS` with `rereads` or `transaction`.
 /// - `can_verify` for `READ`, which has nothing to verify, or for `SEVERAL_STEPS`, where one step
@@ -26,15 +25,17 @@ const MAX_UNSTATED_TIMEOUT_MS: u32 = 60_000;
 /// - The fact `NOT_SENT`, which cannot hold for every attempt, or the facts `READ` and
 ///   `SEVERAL_STEPS` without the operation of the same name.
 /// - The fact `BEFORE_COMMIT`, which describes one statement of an open transaction, with
-///   `transaction` or `new_session`.
+///   `READ`, `transaction` or `new_session`.
 /// - A deduplication window for an operation other than `UNIQUE`.
+/// - `resumed` for an operation other than `UNIQUE` and `IDEMPOTENT`, or without the age of a key
+///   that expires.
 /// - A shortest pause that exceeds the longest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Options {
     /// How long to keep retrying, or [`FOREVER`]. Zero allows one attempt.
     pub timeout_ms: u32,
-    /// What a second copy of the request would do.
+    /// What an attempt does.
     pub operation: Operation,
     /// Facts that hold for every attempt. They are added to the facts of each failure.
     pub facts: Facts,
@@ -47,12 +48,17 @@ pub struct Options {
     /// beyond that of the backoff.
     pub max_pause_ms: u32,
     /// How long the server remembers the key of a unique request: [`FOREVER`] for a primary key or
-    /// a path, or zero if unstated, which allows a timeout of up to one minute.
+    /// a path, or zero if unstated, which means two minutes.
     ///
-    /// A resend that arrives after the window is stored again. To leave it time to arrive, a
-    /// request whose timeout exceeds half of the window fails before its first attempt, with
-    /// [`StopReason::DedupWindow`].
+    /// The window starts with the first attempt that may have been applied. A resend that arrives
+    /// after it is stored again, so to leave it time to arrive, none starts in its second half.
     pub dedup_window_ms: u32,
+    /// Whether this request repeats an earlier call that may have been applied. It then starts in
+    /// doubt, even if its options are refused.
+    pub resumed: bool,
+    /// For a resumed request, how long ago its key was first sent, or zero if unstated. A stated
+    /// age implies `resumed`.
+    pub key_age_ms: u32,
 }
 
 impl Options {
@@ -67,70 +73,71 @@ impl Options {
             min_pause_ms: 0,
             max_pause_ms: 0,
             dedup_window_ms: 0,
+            resumed: false,
+            key_age_ms: 0,
         }
     }
 
-    /// Returns why a request with these options must not start.
-    pub(super) const fn error(&self) -> Option<StopReason> {
+    pub(super) const fn is_resumed(&self) -> bool {
+        self.resumed || self.key_age_ms != 0
+    }
+
+    /// Returns how long a write in doubt may be resent, or [`FOREVER`].
+    pub(super) const fn half_window_ms(&self) -> u32 {
+        match self.dedup_window_ms {
+            _ if !self.operation.is(Operation::UNIQUE) => FOREVER,
+            FOREVER => FOREVER,
+            0 => UNSTATED_WINDOW_MS / 2,
+            stated => stated / 2,
+        }
+    }
+
+    pub(super) const fn is_valid(&self) -> bool {
         let (operation, facts) = (self.operation, self.facts);
         let is_read = operation.is(Operation::READ);
         let has_steps = operation.is(Operation::SEVERAL_STEPS);
-        let is_unique = operation.is(Operation::UNIQUE);
         let leaves_transaction = operation.is_transaction() || operation.accepts_new_session();
-        let max_timeout_ms = match self.dedup_window_ms {
-            0 => MAX_UNSTATED_TIMEOUT_MS,
-            FOREVER => FOREVER,
-            stated => stated / 2,
-        };
-        if !operation.is_valid()
-            || self.can_verify && (is_read || has_steps)
+        let lacks_age = self.key_age_ms == 0 && self.half_window_ms() != FOREVER;
+        let is_contradictory = self.can_verify && (is_read || has_steps)
             || facts.contains(Facts::NOT_SENT)
             || facts.contains(Facts::READ) && !is_read
             || facts.contains(Facts::SEVERAL_STEPS) && !has_steps
             || facts.contains(Facts::BEFORE_COMMIT) && leaves_transaction
-            || self.dedup_window_ms != 0 && !is_unique
-            || self.max_pause_ms != 0 && self.min_pause_ms > self.max_pause_ms
-        {
-            Some(StopReason::InvalidOptions)
-        } else if is_unique && self.timeout_ms > max_timeout_ms {
-            Some(StopReason::DedupWindow)
-        } else {
-            None
-        }
+            || self.dedup_window_ms != 0 && !operation.is(Operation::UNIQUE)
+            || self.is_resumed() && (!operation.copy_is_harmless() || lacks_age)
+            || self.max_pause_ms != 0 && self.min_pause_ms > self.max_pause_ms;
+        operation.is_valid() && !is_contradictory
     }
 }
 
-/// A description of a failed attempt, used as input to the retry loop.
+/// A failed attempt, as the retry loop sees it.
 ///
-/// Build one in `Retry::classify_with` if you know more than the error code shows:
+/// An attempt can return one as its error if you know more than the code shows. That changes what
+/// to do and when, but only [facts](Status::with_facts) change whether the write is in doubt.
 ///
 /// ```
-/// use derrno::retry::Failure;
 /// use derrno::codes::nats;
-/// use derrno::{Advice, Status};
+/// use derrno::retry::Failure;
+/// use derrno::{Advice, Status, ToStatus};
 ///
-/// fn classify(status: &Status) -> Failure {
-///     let mut failure = Failure::new(status);
-///     if status.is(nats::INSUFFICIENT_BUFFER) {
-///         // This buffer drains by itself.
-///         failure.verdict = failure.verdict.with_advice(Advice::BACKOFF);
-///     }
-///     failure
-/// }
-/// # classify(&Status::new(nats::DOMAIN, 1));
+/// // This buffer drains by itself.
+/// let full = Status::from_code(nats::INSUFFICIENT_BUFFER);
+/// let failure = Failure::new(&full).with_advice(Advice::BACKOFF);
+/// assert_eq!(failure.verdict().advice(), Advice::BACKOFF);
+/// assert_eq!(failure.verdict().effect(), full.verdict().effect());
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Failure {
-    /// The status to report.
+    #[doc(hidden)]
     pub status: Status,
-    /// The verdict to act on.
+    #[doc(hidden)]
     pub verdict: Verdict,
-    /// How long the server asked the client to wait, or 0 if it did not; see
-    /// [`retry_after`](super::retry_after).
+    #[doc(hidden)]
     pub retry_after_ms: u32,
-    /// Whether the attempt failed before any of its steps was sent, in which case it cannot have
-    /// been applied.
+    /// Whether none of the attempt's steps was sent, which a binding knows if it was still
+    /// connecting. [`Facts::NOT_SENT`] says that only of the call that failed.
+    #[doc(hidden)]
     pub unsent: bool,
 }
 
@@ -142,6 +149,7 @@ impl Failure {
     }
 
     /// Creates a failure that has this verdict instead of that of `status`. This links no table.
+    #[doc(hidden)]
     #[must_use]
     pub const fn with_verdict(status: Status, verdict: Verdict) -> Failure {
         Failure {
@@ -152,16 +160,18 @@ impl Failure {
         }
     }
 
-    /// Marks the attempt as having failed before anything was sent, for example while connecting.
+    /// Overrides the advice. [`Advice::NONE`] and [`Advice::CONTINUE`] are ignored, because they
+    /// are statements about the write, and an unlisted code is still never retried.
     #[must_use]
-    pub const fn unsent(self) -> Failure {
-        Failure {
-            unsent: true,
-            ..self
+    pub const fn with_advice(mut self, advice: Advice) -> Failure {
+        if !matches!(advice, Advice::NONE | Advice::CONTINUE) && !self.verdict.is_ok() {
+            self.verdict = self.verdict.with_advice(advice);
         }
+        self
     }
 
-    /// Sets how many milliseconds the server asked the client to wait.
+    /// Sets how many milliseconds the server asked the client to wait; see
+    /// [`retry_after`](super::retry_after).
     #[must_use]
     pub const fn retry_after(self, ms: u32) -> Failure {
         Failure {

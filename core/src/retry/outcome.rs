@@ -100,9 +100,9 @@ stop_reasons! {
     9 Conflict "conflict" "only a whole transaction, or a request that rereads, can be retried"
     /// The [options](super::Options) contradict each other. Nothing was sent.
     10 InvalidOptions "invalid_options" "the retry options are invalid or contradict each other"
-    /// The timeout of a unique request is more than half of the
-    /// [deduplication window](super::Options::dedup_window_ms). Nothing was sent.
-    11 DedupWindow "dedup_window" "the timeout exceeds half of the deduplication window"
+    /// A unique request is in doubt, and its key has used up half of the
+    /// [deduplication window](super::Options::dedup_window_ms).
+    11 DedupWindow "dedup_window" "the server may have forgotten the key"
     /// The [budget](super::Budget) denied a retry.
     12 Budget "budget" "the retry budget is exhausted"
 }

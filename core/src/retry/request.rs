@@ -15,8 +15,6 @@ use crate::vocabulary::{Advice, Effect, Lost};
 /// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case
 /// the clock steps backward.
 const MAX_TIMEOUT_MS: u32 = i32::MAX as u32 - 0xffff;
-/// How long before the deadline the last attempt starts. It allows for a sleep that ends late.
-const LAST_ATTEMPT_MS: u32 = 20;
 /// Calls that continue an attempt are at most 2^5 ms apart.
 const MAX_CONTINUE_DOUBLINGS: u8 = 5;
 /// How many times a verification may find nothing. With the backoff, this takes about two seconds.
@@ -36,8 +34,8 @@ const DONE: u8 = 4;
 const CAN_VERIFY: u8 = 1;
 /// An attempt or a verification has started, and its result has not been reported.
 const IN_FLIGHT: u8 = 2;
-/// A pause has been shortened to fit the deadline, which happens only once.
-const SHORTENED: u8 = 4;
+/// A fact has added a reason for doubt, which no other fact clears.
+const FACT_ADDED_DOUBT: u8 = 4;
 const LOST_LEADER: u8 = 8;
 // The fields of `History` with these names.
 const KEY_WAS_REJECTED: u8 = 16;
@@ -72,7 +70,7 @@ pub enum Step {
 ///
 /// ```compile_fail,E0599
 /// # use derrno::retry::{Operation, Options, Request};
-/// Request::new(&Options::new(0, Operation::WRITE), 0).clone();
+/// Request::new(&Options::new(0, Operation::SINGLE_WRITE), 0).clone();
 /// ```
 // C callers own the memory, so every bit pattern must be valid. All zeros is a failed request.
 #[derive(Debug)]
@@ -87,6 +85,10 @@ pub struct Request {
     ready_at: u32,
     /// The earliest time for the next attempt, which verifications do not change.
     resend_at: u32,
+    /// For how long after the key's first send a write in doubt may be resent.
+    half_window_ms: u32,
+    /// When that time ends. It has no meaning unless the request is in doubt.
+    resend_until: u32,
     attempts: u32,
     facts: u16,
     operation: Operation,
@@ -101,40 +103,38 @@ pub struct Request {
     follow_ups: u8,
     /// How many of those verifications found nothing.
     not_found: u8,
-    reserved: [u8; 2],
+    reserved: u8,
 }
 
 impl Request {
-    /// Creates a request. If the options are invalid, the request has already failed.
+    /// Creates a request. If the options are invalid, the request has already stopped.
     #[must_use]
     pub const fn new(options: &Options, now: u32) -> Request {
-        let (phase, reason) = match options.error() {
-            Some(reason) => (STOPPED, reason as u8),
-            None => (SEND, 0),
+        let (phase, reason) = if options.is_valid() {
+            (SEND, 0)
+        } else {
+            (STOPPED, StopReason::InvalidOptions as u8)
         };
-        let timeout_ms = match options.timeout_ms {
-            FOREVER => FOREVER,
-            finite => at_most(finite, MAX_TIMEOUT_MS),
-        };
+        let half_window_ms = capped(options.half_window_ms());
         let spread_ms = match options.max_pause_ms {
             0 => u32::MAX,
             stated => stated.saturating_sub(options.min_pause_ms),
         };
         // An earlier request may have stored this write, even if this one never sends anything.
-        let is_resumed =
-            options.facts.contains(Facts::RESENT) && options.operation.copy_is_harmless();
-        let doubt = if is_resumed && phase == SEND {
-            Doubt::EARLIER_COPY
+        let doubt = if options.is_resumed() && !options.operation.is(Operation::READ) {
+            Doubt::UNKNOWN
         } else {
             Doubt::NONE
         };
         Request {
             created_at: now,
-            timeout_ms,
+            timeout_ms: capped(options.timeout_ms),
             min_pause_ms: at_most(options.min_pause_ms, MAX_TIMEOUT_MS),
             spread_ms,
             ready_at: now,
             resend_at: now,
+            half_window_ms,
+            resend_until: now.wrapping_add(half_window_ms.saturating_sub(options.key_age_ms)),
             attempts: 0,
             operation: options.operation,
             facts: options.facts.bits(),
@@ -145,7 +145,7 @@ impl Request {
             lost: Lost::NOTHING,
             follow_ups: 0,
             not_found: 0,
-            reserved: [0; 2],
+            reserved: 0,
         }
     }
 
@@ -178,6 +178,19 @@ impl Request {
         }
     }
 
+    /// Returns the facts that would have kept the request out of doubt if they had been stated, or
+    /// [`Facts::NONE`] if there is no doubt, or no fact would settle it.
+    #[must_use]
+    pub const fn missing_facts(&self) -> Facts {
+        if self.has(FACT_ADDED_DOUBT | KEY_WAS_REJECTED)
+            || self.operation.is(Operation::SEVERAL_STEPS)
+        {
+            Facts::NONE
+        } else {
+            self.doubt().cleared_by()
+        }
+    }
+
     /// Returns why the request stopped, or `None` if it is still running or has succeeded.
     #[must_use]
     pub const fn stop_reason(&self) -> Option<StopReason> {
@@ -207,8 +220,7 @@ impl Request {
     }
 
     /// Returns the number of milliseconds until the deadline, or [`FOREVER`].
-    #[must_use]
-    pub const fn remaining_ms(&self, now: u32) -> u32 {
+    const fn remaining_ms(&self, now: u32) -> u32 {
         match self.timeout_ms {
             FOREVER => FOREVER,
             timeout_ms => until(self.created_at.wrapping_add(timeout_ms), now),
@@ -216,7 +228,7 @@ impl Request {
     }
 
     /// Returns the next step for the caller to perform. The first step is always [`Step::Send`],
-    /// unless the options are invalid.
+    /// unless the options are invalid or the key of a resumed request is too old.
     ///
     /// After [`Step::Send`] or [`Step::Verify`], this method returns [`Step::Wait`] until the
     /// result is reported, even past the deadline. No attempt but the first starts after the
@@ -228,24 +240,36 @@ impl Request {
         if self.has(IN_FLIGHT) {
             return Step::Wait(IN_FLIGHT_WAIT_MS);
         }
-        let wait = until(self.ready_at, now);
-        if self.attempts > 0 && wait >= self.remaining_ms(now) {
+        let is_first = self.attempts == 0 && self.phase == SEND;
+        let mut wait = if is_first {
+            0
+        } else {
+            until(self.ready_at, now)
+        };
+        if self.phase == SEND && self.key_may_be_forgotten(wait, now) {
+            self.advance(Event::OutOfAttempts(StopReason::DedupWindow));
+            wait = 0;
+        }
+        if !is_first && !self.is_finished() && wait >= self.remaining_ms(now) {
             if self.phase == CONTINUE {
                 // The open call is abandoned, like one that timed out.
                 self.doubt = self.doubt().bits();
                 self.set(LOST_LEADER, true);
             }
             self.advance(Event::Deadline);
-            if self.is_finished() {
-                return Step::Finished(self.outcome());
-            }
-        } else if self.attempts > 0 && wait > 0 {
+        } else if wait > 0 {
             return Step::Wait(wait);
+        }
+        if self.is_finished() {
+            return Step::Finished(self.outcome());
         }
         self.set(IN_FLIGHT, true);
         if self.phase == SEND {
             self.attempts = self.attempts.saturating_add(1);
             (self.follow_ups, self.not_found) = (0, 0);
+            if self.doubt == Doubt::NONE.bits() {
+                self.resend_until = now.wrapping_add(self.half_window_ms);
+            }
         }
         if self.phase == VERIFY {
             Step::Verify
@@ -277,19 +301,25 @@ impl Request {
         if !self.take_result(false) {
             return;
         }
+        // Passing the failure's own facts again keeps the reasons for doubt that they added.
+        let facts = Facts::from_bits(self.facts).union(failure.status.facts());
         let verdict = if failure.verdict.is_ok() {
             Verdict::from_kind(Kind::UNKNOWN)
         } else {
-            // Passing the failure's own facts again keeps the reasons for doubt that they added.
-            let facts = Facts::from_bits(self.facts).union(failure.status.facts());
             safety::for_attempt(self.operation, failure.verdict, facts)
         };
-        self.note_losses(verdict, failure.unsent);
-        self.advance(match (failure.unsent, was_continued) {
-            (false, _) => Event::Failed(verdict),
-            (true, false) => Event::Unsent(verdict),
+        let sent_nothing = failure.unsent || facts.contains(Facts::NOT_SENT);
+        if !failure.unsent && facts.adds_doubt() {
+            self.set(FACT_ADDED_DOUBT, true);
+        }
+        self.note_losses(verdict, sent_nothing);
+        self.advance(if sent_nothing && was_continued {
             // The earlier calls of this attempt were sent, and their result will never be known.
-            (true, true) => Event::Failed(verdict.with_effect(Effect::MAYBE_APPLIED)),
+            Event::Failed(verdict.with_effect(Effect::MAYBE_APPLIED))
+        } else if failure.unsent {
+            Event::Unsent(verdict)
+        } else {
+            Event::Failed(verdict)
         });
         if self.phase == CONTINUE {
             let wait = 1 << self.follow_ups.min(MAX_CONTINUE_DOUBLINGS);
@@ -309,7 +339,7 @@ impl Request {
             self.min_pause_ms
         } else {
             let cap = backoff::cap(verdict, now.wrapping_sub(self.created_at));
-            self.pause(self.attempts, cap, now, random)
+            self.pause(self.attempts, cap, random)
         };
         // Up to an eighth is added, so that clients given the same delay do not return together.
         let asked = failure.retry_after_ms.min(MAX_TIMEOUT_MS);
@@ -364,7 +394,7 @@ impl Request {
                 }
                 _ => backoff::OUTAGE_CAP_MS,
             };
-            self.ready_at = now.wrapping_add(self.pause(self.follow_ups.into(), cap, now, random));
+            self.ready_at = now.wrapping_add(self.pause(self.follow_ups.into(), cap, random));
             if self.not_found >= MAX_NOT_FOUND {
                 self.stop(
                     StopReason::from_number(self.reason).unwrap_or(StopReason::NotIdempotent),
@@ -419,6 +449,14 @@ impl Request {
         is_expected
     }
 
+    /// Returns whether an attempt that starts after `wait` could arrive after the server has
+    /// forgotten an earlier one.
+    const fn key_may_be_forgotten(&self, wait: u32, now: u32) -> bool {
+        self.half_window_ms != FOREVER
+            && self.doubt != Doubt::NONE.bits()
+            && wait >= until(self.resend_until, now)
+    }
+
     /// Applies the safety rules.
     fn advance(&mut self, event: Event) {
         let mut history = History {
@@ -470,17 +508,12 @@ impl Request {
         }
     }
 
-    /// Returns the backoff, fitted to the caller's limits and to the deadline.
-    fn pause(&mut self, failures: u32, cap: u32, now: u32, random: u32) -> u32 {
+    /// Returns the backoff, fitted to the caller's limits.
+    fn pause(&self, failures: u32, cap: u32, random: u32) -> u32 {
         // Adding the shortest pause, rather than rounding up to it, keeps the jitter.
         let backoff = backoff::pause(failures, cap.min(self.spread_ms), random);
-        let mut pause = self.min_pause_ms.wrapping_add(backoff);
-        let latest = self.remaining_ms(now).saturating_sub(LAST_ATTEMPT_MS);
-        if pause > latest && !self.has(SHORTENED) {
-            self.set(SHORTENED, true);
-            pause = latest.max(self.min_pause_ms);
-        }
-        pause.max(1) // even a loop that fails instantly yields to other tasks
+        // Even a loop that fails instantly yields to other tasks.
+        self.min_pause_ms.wrapping_add(backoff).max(1)
     }
 }
 
@@ -490,9 +523,16 @@ const fn until(then: u32, now: u32) -> u32 {
     if left > i32::MAX as u32 { 0 } else { left } // the upper half of the range is the past
 }
 
+const fn capped(ms: u32) -> u32 {
+    match ms {
+        FOREVER => FOREVER,
+        finite => at_most(finite, MAX_TIMEOUT_MS),
+    }
+}
+
 const fn at_most(value: u32, limit: u32) -> u32 {
     if value > limit { limit } else { value }
 }
 
 // ffi/vendor/retry.c has the same layout, and a test compares the two states.
-const _: () = assert!(size_of::<Request>() == 40 && align_of::<Request>() == 4);
+const _: () = assert!(size_of::<Request>() == 48 && align_of::<Request>() == 4);

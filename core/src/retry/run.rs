@@ -1,23 +1,32 @@
 //! The retry loop. There is a single implementation, which is async; the blocking functions poll
 //! it.
 
-use core::future::{Ready, ready};
+use core::future::{Ready, poll_fn, ready};
 use core::ops::RangeInclusive;
+use core::pin::pin;
 use core::sync::atomic::{AtomicBool, Ordering};
+use core::task::Poll;
 use core::time::Duration;
 
 use super::budget::Budget;
 use super::clock::Clock;
 use super::error::{LastError, RetryError};
 use super::operation::Operation;
-use super::options::{FOREVER, Failure, Options, milliseconds};
+use super::options::{Failure, Options, milliseconds};
 use super::outcome::StopReason;
 use super::request::{Request, Step};
 use super::safety::Verification;
-use crate::{Effect, Facts, Lost, ToStatus};
+use crate::status::CALLER_TIMEOUT;
+use crate::{Effect, Facts, Kind, Lost, Status, ToStatus, Verdict};
 
 /// How often a sleeping loop checks the flag passed to [`Retry::cancel_on`].
 const CANCEL_CHECK_MS: u32 = 100;
+/// The limit of an async verification if the caller sets none, because one can start after the
+/// deadline.
+const VERIFY_TIMEOUT_MS: u32 = 10_000;
+
+/// The result of an attempt that exceeded [`Retry::attempt_timeout`].
+const ABANDONED: Failure = Failure::with_verdict(CALLER_TIMEOUT, Verdict::from_kind(Kind::TIMEOUT));
 
 /// Calls `send` until it succeeds, a retry is pointless or unsafe, or the timeout expires.
 ///
@@ -46,11 +55,11 @@ pub fn retry<T, E: ToStatus>(
 
 /// The options for a retry loop. The same value can be reused for any number of requests.
 ///
-/// The bound `C: Classifier<E>` holds if the error implements [`ToStatus`], or after
-/// [`classify_with`](Self::classify_with). The bounds on `V` hold unless the function passed to
-/// [`verify_with`](Self::verify_with) has the wrong signature.
+/// An attempt's error must implement [`ToStatus`]. Convert any other with `map_err`, or use
+/// `derrno-clients`, which accepts the errors of client libraries and of `anyhow`.
 ///
-/// If the options [contradict each other](Options), the request fails before its first attempt.
+/// *Failed* means "not applied" only if the [`Operation`] is true of the whole attempt. If the
+/// options [contradict each other](Options), nothing is sent.
 ///
 /// The loop succeeds only with a value from `send` or `verify`. An error such as "duplicate
 /// sequence number" has no value, so it leads to `verify`, or leaves the request in doubt. To
@@ -59,12 +68,18 @@ pub fn retry<T, E: ToStatus>(
 /// An `io::Error` does not say whether it came from connecting, so a refused connection is in doubt
 /// unless you [add `NOT_SENT`](crate::codes::errno::from_io).
 #[derive(Clone, Copy)]
-pub struct Retry<'a, C = DefaultClassifier, V = NoVerifier> {
-    options: Options,
-    classifier: C,
+pub struct Retry<'a, V = NoVerifier> {
+    settings: Settings<'a>,
     verifier: V,
+}
+
+#[derive(Clone, Copy)]
+struct Settings<'a> {
+    options: Options,
+    attempt_timeout_ms: Option<u32>,
     budget: Option<&'a Budget>,
     cancel_on: Option<&'a AtomicBool>,
+    on_retry: Option<&'a (dyn Fn(u32, Status) + Sync)>,
 }
 
 /// What `send` and `verify` need to know before they contact the server. The loop does not
@@ -78,38 +93,6 @@ pub struct Attempt {
     pub lost: Lost,
     /// Whether to look up the leader first; see [`Request::lost_leader`].
     pub lost_leader: bool,
-    /// The time until the deadline, or `Duration::MAX` if there is none. The last call to `verify`
-    /// can start after the deadline, so do not give its read a timeout of zero.
-    pub remaining: Duration,
-}
-
-/// Uses the error's own [`ToStatus`] implementation.
-#[derive(Clone, Copy, Debug)]
-pub struct DefaultClassifier;
-
-/// Either [`DefaultClassifier`] or the function passed to [`Retry::classify_with`].
-#[doc(hidden)]
-#[diagnostic::on_unimplemented(
-    message = "the retry loop cannot classify errors of type `{E}`",
-    label = "add `.classify_with(...)` before this call",
-    note = "pass a function from `&{E}` to a `Status`, such as `derrno_clients::from_error`"
-)]
-pub trait Classifier<E> {
-    fn failure(&self, error: &E) -> Failure;
-}
-
-#[diagnostic::do_not_recommend]
-impl<E: ToStatus> Classifier<E> for DefaultClassifier {
-    fn failure(&self, error: &E) -> Failure {
-        error.to_failure()
-    }
-}
-
-#[diagnostic::do_not_recommend]
-impl<E, R: ToStatus, F: Fn(&E) -> R> Classifier<E> for F {
-    fn failure(&self, error: &E) -> Failure {
-        self(error).to_failure()
-    }
 }
 
 /// Stands in for an absent `verify` callback, which is never called.
@@ -137,10 +120,12 @@ impl<T, E, F: FnMut(Attempt) -> Result<Verification<T>, E>> Verifier<T, E> for F
     }
 }
 
-/// The same for an async loop.
-#[doc(hidden)]
+/// The function that was passed to [`Retry::verify_with`], if any, for an async loop. Use this only
+/// as a bound.
 pub trait AsyncVerifier<T, E> {
+    #[doc(hidden)]
     type Future: Future<Output = Result<Verification<T>, E>>;
+    #[doc(hidden)]
     fn verify(&mut self, attempt: Attempt) -> Self::Future;
 }
 
@@ -165,40 +150,49 @@ where
 impl Retry<'_> {
     /// Creates a retry loop that stops retrying once `timeout` has elapsed.
     ///
-    /// The timeout does not interrupt an attempt, so give each attempt a timeout of its own. A zero
-    /// timeout allows one attempt, and `Duration::MAX` means no deadline. Finite timeouts are
-    /// capped at 24.8 days.
+    /// The timeout decides whether an attempt starts, and never interrupts one; see
+    /// [`attempt_timeout`](Self::attempt_timeout). A zero timeout allows one attempt, and
+    /// `Duration::MAX` means no deadline. Finite timeouts are capped at 24.8 days.
     #[must_use]
     pub fn new(timeout: Duration, operation: Operation) -> Self {
         Retry {
-            options: Options::new(milliseconds(timeout), operation),
-            classifier: DefaultClassifier,
+            settings: Settings {
+                options: Options::new(milliseconds(timeout), operation),
+                attempt_timeout_ms: None,
+                budget: None,
+                cancel_on: None,
+                on_retry: None,
+            },
             verifier: NoVerifier,
-            budget: None,
-            cancel_on: None,
         }
     }
 }
 
-impl<'a, C, V> Retry<'a, C, V> {
+impl<'a, V> Retry<'a, V> {
     /// States facts that hold for every attempt, such as [`Facts::UNREPLICATED`].
     #[must_use]
     pub fn facts(mut self, facts: Facts) -> Self {
-        self.options.facts |= facts;
+        self.settings.options.facts |= facts;
         self
     }
 
-    /// Sets a function that maps an error to a [`Status`](crate::Status), a [`Failure`] or any
-    /// other [`ToStatus`] type.
+    /// Abandons an async attempt or verification that takes longer than this. An abandoned write is
+    /// in doubt. By default, an attempt has no limit, and a verification has ten seconds.
+    ///
+    /// A blocking call cannot be abandoned, so `run` refuses this option. Set a timeout in the
+    /// client instead.
     #[must_use]
-    pub fn classify_with<E, R: ToStatus, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F, V> {
-        Retry {
-            options: self.options,
-            classifier,
-            verifier: self.verifier,
-            budget: self.budget,
-            cancel_on: self.cancel_on,
-        }
+    pub fn attempt_timeout(mut self, timeout: Duration) -> Self {
+        self.settings.attempt_timeout_ms = Some(milliseconds(timeout).max(1));
+        self
+    }
+
+    /// Sets a function to call before each resend, with the number of attempts so far and the
+    /// status of the last one. Use it to log or count retries.
+    #[must_use]
+    pub fn on_retry(mut self, hook: &'a (dyn Fn(u32, Status) + Sync)) -> Self {
+        self.settings.on_retry = Some(hook);
+        self
     }
 
     /// Sets a function that checks whether the request was applied. It returns a
@@ -218,26 +212,23 @@ impl<'a, C, V> Retry<'a, C, V> {
     ///
     /// let create = |_| Err(zookeeper::from_client(-4, 0)); // stored, but the response was lost
     /// let read_back = |_| Ok(Verification::Found("/jobs/7"));
-    /// let retry = Retry::new(Duration::from_secs(30), Operation::WRITE);
+    /// let retry = Retry::new(Duration::from_secs(30), Operation::SINGLE_WRITE);
     /// assert_eq!(retry.verify_with(read_back).run(create), Ok("/jobs/7"));
     /// # }
     /// ```
     #[must_use]
-    pub fn verify_with<R, F: FnMut(Attempt) -> R>(mut self, verifier: F) -> Retry<'a, C, F> {
-        self.options.can_verify = true;
+    pub fn verify_with<R, F: FnMut(Attempt) -> R>(mut self, verifier: F) -> Retry<'a, F> {
+        self.settings.options.can_verify = true;
         Retry {
-            options: self.options,
-            classifier: self.classifier,
+            settings: self.settings,
             verifier,
-            budget: self.budget,
-            cancel_on: self.cancel_on,
         }
     }
 
     /// Sets a [`Budget`], which all requests to this server share. There is none by default.
     #[must_use]
     pub fn budget(mut self, budget: &'a Budget) -> Self {
-        self.budget = Some(budget);
+        self.settings.budget = Some(budget);
         self
     }
 
@@ -245,17 +236,34 @@ impl<'a, C, V> Retry<'a, C, V> {
     /// one.
     #[must_use]
     pub fn pause(mut self, range: RangeInclusive<Duration>) -> Self {
-        self.options.min_pause_ms = milliseconds(*range.start());
-        self.options.max_pause_ms = milliseconds(*range.end()).max(1);
+        self.settings.options.min_pause_ms = milliseconds(*range.start());
+        self.settings.options.max_pause_ms = milliseconds(*range.end()).max(1);
         self
     }
 
     /// States how long the server remembers the key of a unique request: `Duration::MAX` for a
-    /// primary key or a path. The timeout must not exceed half of the window, or one minute if you
-    /// state none; see [`Options::dedup_window_ms`].
+    /// primary key or a path. The default is two minutes. A write in doubt is resent only during
+    /// the first half of the window; see [`Options::dedup_window_ms`].
     #[must_use]
     pub fn dedup_window(mut self, window: Duration) -> Self {
-        self.options.dedup_window_ms = milliseconds(window).max(1);
+        self.settings.options.dedup_window_ms = milliseconds(window).max(1);
+        self
+    }
+
+    /// States that this call repeats one that ended in doubt, or was interrupted by a crash. The
+    /// request starts in doubt. It must be idempotent or unique, and a key that expires also needs
+    /// its [age](Self::key_age).
+    #[must_use]
+    pub fn resumed(mut self) -> Self {
+        self.settings.options.resumed = true;
+        self
+    }
+
+    /// [Resumes](Self::resumed) a request whose key was first sent this long ago. Nothing is sent
+    /// once that age reaches half of the [deduplication window](Self::dedup_window).
+    #[must_use]
+    pub fn key_age(mut self, age: Duration) -> Self {
+        self.settings.options.key_age_ms = milliseconds(age).max(1);
         self
     }
 
@@ -265,7 +273,7 @@ impl<'a, C, V> Retry<'a, C, V> {
     /// an attempt.
     #[must_use]
     pub fn cancel_on(mut self, flag: &'a AtomicBool) -> Self {
-        self.cancel_on = Some(flag);
+        self.settings.cancel_on = Some(flag);
         self
     }
 
@@ -274,20 +282,19 @@ impl<'a, C, V> Retry<'a, C, V> {
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     #[cfg(feature = "std")]
-    pub fn run<T, E>(
+    pub fn run<T, E: ToStatus>(
         mut self,
         mut send: impl FnMut(Attempt) -> Result<T, E>,
     ) -> Result<T, RetryError<E>>
     where
-        C: Classifier<E>,
         V: Verifier<T, E>,
     {
+        if self.settings.attempt_timeout_ms.is_some() {
+            self.settings.options.operation = Operation::from_bits(0); // which is invalid
+        }
         let retry = Retry {
-            options: self.options,
-            classifier: self.classifier,
+            settings: self.settings,
             verifier: |attempt| ready(self.verifier.verify(attempt)),
-            budget: self.budget,
-            cancel_on: self.cancel_on,
         };
         let sleep = |duration| async move { std::thread::sleep(duration) };
         block_on(retry.run_async(sleep, |attempt| ready(send(attempt))))
@@ -308,12 +315,16 @@ impl<'a, C, V> Retry<'a, C, V> {
         mut send: impl FnMut(Attempt) -> F,
     ) -> Result<T, RetryError<E>>
     where
-        C: Classifier<E>,
+        E: ToStatus,
         V: AsyncVerifier<T, E>,
         F: Future<Output = Result<T, E>>,
     {
-        let send = |(), attempt| with_unit(send(attempt));
-        self.drive(clock, (), send).await
+        let limit_ms = self.settings.attempt_timeout_ms;
+        let call = |(), mut clock, attempt| {
+            let future = send(attempt);
+            async move { (within(limit_ms, &mut clock, future).await, (), clock) }
+        };
+        self.drive(clock, (), call).await
     }
 
     /// Like [`run_async`](Self::run_async), but takes an async closure that borrows something
@@ -330,81 +341,94 @@ impl<'a, C, V> Retry<'a, C, V> {
         send: S,
     ) -> Result<T, RetryError<E>>
     where
-        C: Classifier<E>,
+        E: ToStatus,
         V: AsyncVerifier<T, E>,
         S: AsyncFnMut(Attempt) -> Result<T, E>,
     {
-        let call = |mut send: S, attempt| async move { (send(attempt).await, send) };
+        let limit_ms = self.settings.attempt_timeout_ms;
+        let call = |mut send: S, mut clock, attempt| async move {
+            let result = within(limit_ms, &mut clock, send(attempt)).await;
+            (result, send, clock)
+        };
         self.drive(clock, send, call).await
     }
 
-    /// Implements the retry loop. Each attempt takes ownership of `state` and returns it, so that
-    /// the attempt's future can borrow from the state. The alternative, an `AsyncFnMut` bound,
-    /// would prevent every caller's future from being `Send`.
-    async fn drive<T, E, S, F>(
+    /// Implements the retry loop. Each attempt takes ownership of `state` and the clock and returns
+    /// them, so that its future can borrow from them. The alternative, an `AsyncFnMut` bound, would
+    /// prevent every caller's future from being `Send`.
+    async fn drive<T, E, S, C, F>(
         mut self,
-        mut clock: impl Clock,
+        mut clock: C,
         mut state: S,
-        mut send: impl FnMut(S, Attempt) -> F,
+        mut send: impl FnMut(S, C, Attempt) -> F,
     ) -> Result<T, RetryError<E>>
     where
-        C: Classifier<E>,
-        F: Future<Output = (Result<T, E>, S)>,
+        E: ToStatus,
+        C: Clock,
+        F: Future<Output = (Option<Result<T, E>>, S, C)>,
         V: AsyncVerifier<T, E>,
     {
-        let mut request = Request::new(&self.options, clock.now_ms());
+        let settings = &self.settings;
+        let mut request = Request::new(&settings.options, clock.now_ms());
         let (mut last_error, mut last_status) = (None, None);
         loop {
-            if (self.cancel_on).is_some_and(|flag| flag.load(Ordering::Relaxed)) {
+            if (settings.cancel_on).is_some_and(|flag| flag.load(Ordering::Relaxed)) {
                 request.cancel();
             }
-            let now = clock.now_ms();
-            let step = request.poll(now);
+            let earlier_attempts = request.attempts();
+            let step = request.poll(clock.now_ms());
             let attempt = Attempt {
                 number: request.attempts(),
                 lost: request.lost(),
                 lost_leader: request.lost_leader(),
-                remaining: match request.remaining_ms(now) {
-                    FOREVER => Duration::MAX,
-                    ms => Duration::from_millis(ms.into()),
-                },
             };
             match step {
                 Step::Wait(ms) => {
-                    let longest = self.cancel_on.map_or(ms, |_| CANCEL_CHECK_MS);
+                    let longest = settings.cancel_on.map_or(ms, |_| CANCEL_CHECK_MS);
                     clock.sleep_ms(ms.min(longest)).await;
                 }
                 Step::Send => {
-                    let (result, returned) = send(state, attempt).await;
-                    let error = match result {
-                        Err(error) => error,
-                        Ok(value) => {
-                            request.report_success(self.budget);
+                    if let (Some(hook), Some(status)) = (settings.on_retry, last_status)
+                        && attempt.number > earlier_attempts
+                    {
+                        hook(earlier_attempts, status);
+                    }
+                    let result;
+                    (result, state, clock) = send(state, clock, attempt).await;
+                    last_error = match result {
+                        Some(Ok(value)) => {
+                            request.report_success(settings.budget);
                             return Ok(value);
                         }
+                        Some(Err(error)) => Some(error),
+                        None => None,
                     };
-                    let (mut failure, random) = (self.classifier.failure(&error), clock.random());
+                    let mut failure = last_error.as_ref().map_or(ABANDONED, E::to_failure);
                     if failure.verdict.effect() == Effect::APPLIED {
                         // There is no value to return, so the request must not end as done.
                         failure.verdict = failure.verdict.with_effect(Effect::MAYBE_APPLIED);
                     }
-                    request.report_failure(&failure, self.budget, clock.now_ms(), random);
-                    last_status = Some(failure.status.with_facts(self.options.facts));
-                    (state, last_error) = (returned, Some(error));
+                    let random = clock.random();
+                    request.report_failure(&failure, settings.budget, clock.now_ms(), random);
+                    last_status = Some(failure.status.with_facts(settings.options.facts));
                 }
                 Step::Verify => {
-                    let result = match self.verifier.verify(attempt).await {
-                        Ok(Verification::Found(value)) => return Ok(value),
-                        Ok(Verification::NotFound) => Ok(Verification::NotFound),
-                        Ok(Verification::RuledOut) => Ok(Verification::RuledOut),
-                        Err(error) => Err(self.classifier.failure(&error).verdict),
+                    let limit_ms = settings.attempt_timeout_ms.or(Some(VERIFY_TIMEOUT_MS));
+                    let future = self.verifier.verify(attempt);
+                    let result = match within(limit_ms, &mut clock, future).await {
+                        Some(Ok(Verification::Found(value))) => return Ok(value),
+                        Some(Ok(Verification::NotFound)) => Ok(Verification::NotFound),
+                        Some(Ok(Verification::RuledOut)) => Ok(Verification::RuledOut),
+                        Some(Err(error)) => Err(error.verdict()),
+                        None => Err(ABANDONED.verdict),
                     };
                     request.report_verification(result, clock.now_ms(), clock.random());
                 }
                 Step::Finished(_) => {
                     return Err(RetryError {
-                        reason: request.stop_reason().unwrap_or(StopReason::Misuse),
+                        stop_reason: request.stop_reason().unwrap_or(StopReason::Misuse),
                         doubt: request.doubt(),
+                        missing_facts: request.missing_facts(),
                         attempts: request.attempts(),
                         status: last_status,
                         last: last_error.map(LastError),
@@ -415,15 +439,31 @@ impl<'a, C, V> Retry<'a, C, V> {
     }
 }
 
-async fn with_unit<T>(future: impl Future<Output = T>) -> (T, ()) {
-    (future.await, ())
+/// Returns the output of `future`, or `None` if it takes longer than the limit.
+async fn within<T>(
+    limit_ms: Option<u32>,
+    clock: &mut impl Clock,
+    future: impl Future<Output = T>,
+) -> Option<T> {
+    let mut future = pin!(future);
+    let mut expiry = pin!(async {
+        match limit_ms {
+            Some(ms) => clock.sleep_ms(ms).await,
+            None => core::future::pending().await,
+        }
+    });
+    poll_fn(|context| match future.as_mut().poll(context) {
+        Poll::Ready(output) => Poll::Ready(Some(output)),
+        Poll::Pending => expiry.as_mut().poll(context).map(|()| None),
+    })
+    .await
 }
 
 /// Runs a future that blocks instead of yielding, and so completes on the first poll.
 #[cfg(feature = "std")]
 fn block_on<T>(future: impl Future<Output = T>) -> T {
-    use core::task::{Context, Poll, Waker};
-    let mut future = core::pin::pin!(future);
+    use core::task::{Context, Waker};
+    let mut future = pin!(future);
     let mut context = Context::from_waker(Waker::noop());
     loop {
         if let Poll::Ready(value) = future.as_mut().poll(&mut context) {

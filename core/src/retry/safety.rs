@@ -49,7 +49,7 @@ pub(super) enum Event {
     Verified(Verification),
     /// The read for a verification failed.
     ReadFailed(Verdict),
-    /// The clock, the server or the budget forbids further attempts.
+    /// The clock, the deduplication window, the server or the budget forbids further attempts.
     OutOfAttempts(StopReason),
     /// The next step would start after the deadline.
     Deadline,
@@ -187,7 +187,9 @@ pub(super) const fn obstacle(operation: Operation, verdict: Verdict) -> Option<S
 }
 
 const fn loses_session(operation: Operation, verdict: Verdict) -> bool {
-    verdict.lost().includes(Lost::SESSION) && !operation.accepts_new_session()
+    let lost = verdict.lost();
+    lost.includes(Lost::SESSION) && !operation.accepts_new_session()
+        || lost.includes(Lost::HANDLE) && !operation.accepts_new_handle()
 }
 
 impl Verdict {
@@ -202,7 +204,7 @@ impl Verdict {
     /// ```
     /// use derrno::Operation;
     /// let lost = derrno::codes::zookeeper::classify(-4); // CONNECTIONLOSS: may have been applied
-    /// assert!(!lost.may_retry(Operation::WRITE));
+    /// assert!(!lost.may_retry(Operation::SINGLE_WRITE));
     /// assert!(lost.may_retry(Operation::READ));
     /// assert!(lost.may_retry(Operation::UNIQUE)); // such as a create, which cannot succeed twice
     /// ```
@@ -244,7 +246,7 @@ mod tests {
         for bits in core::iter::successors(Some(FIELDS), next) {
             for kind in Kind::ALL {
                 let verdict = Verdict::from_bits(bits | u32::from(kind.0));
-                for operation in (0..=u8::MAX).map(Operation::from_bits) {
+                for operation in (0..=0xff).chain([0x101]).map(Operation::from_bits) {
                     assert_eq!(
                         verdict.retries_without_branches(operation),
                         verdict.retries(operation),

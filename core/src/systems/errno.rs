@@ -33,8 +33,8 @@ pub const fn from_errno(number: i32) -> Status {
 /// ```
 /// use derrno::{Operation, codes::errno};
 /// let refused = errno::Platform::CURRENT.number(errno::ECONNREFUSED).unwrap();
-/// assert!(errno::from_connect(refused).verdict().may_retry(Operation::WRITE));
-/// assert!(!errno::from_errno(refused).verdict().may_retry(Operation::WRITE));
+/// assert!(errno::from_connect(refused).verdict().may_retry(Operation::SINGLE_WRITE));
+/// assert!(!errno::from_errno(refused).verdict().may_retry(Operation::SINGLE_WRITE));
 /// ```
 #[must_use]
 #[inline]
@@ -309,7 +309,7 @@ mod tests {
         ] {
             let verdict = from_io(&kind.into()).verdict();
             assert!(verdict.may_retry(Operation::IDEMPOTENT), "{kind}");
-            assert!(!verdict.may_retry(Operation::WRITE), "{kind}");
+            assert!(!verdict.may_retry(Operation::SINGLE_WRITE), "{kind}");
         }
         assert_eq!(from_io(&NotFound.into()).code(), ENOENT);
         assert!(from_io(&Other.into()).verdict().is_unlisted());

@@ -237,9 +237,10 @@ int main(int count, char **arguments) {
     conn = ended("SELECT 1");
     fails("a terminated session", conn, "SELECT 1");
     struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.operation = DERRNO_OP_WRITE});
+    derrno_retry_init(&retry, (struct derrno_retry_options){.operation = DERRNO_OP_SINGLE_WRITE});
     printf("reconnects by default: %s\n", derrno_libpq_ready(conn, &retry) ? "yes" : "no");
-    derrno_retry_init(&retry, (struct derrno_retry_options){.operation = DERRNO_OP_NEW_SESSION});
+    derrno_retry_init(&retry, (struct derrno_retry_options){
+        .operation = DERRNO_OP_SINGLE_WRITE | DERRNO_OP_NEW_SESSION});
     printf("reconnects if a new session is acceptable: %s\n",
            derrno_libpq_ready(conn, &retry) ? "yes" : "no");
     fails("its statement", conn, "SELECT 1");

@@ -38,7 +38,7 @@ static void classify_is_total(void) {
     CHECK(derrno_is_ok(derrno_classify(CODE(ZOOKEEPER, 0))));
     v = derrno_classify(CODE(ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS));
     CHECK(derrno_lost(v) == DERRNO_LOST_LINK);
-    CHECK(derrno_may_retry(v, DERRNO_OP_UNIQUE) && !derrno_may_retry(v, DERRNO_OP_WRITE));
+    CHECK(derrno_may_retry(v, DERRNO_OP_UNIQUE) && !derrno_may_retry(v, DERRNO_OP_SINGLE_WRITE));
 
     const int32_t natives[] = {INT_MIN, -9999, -1, 0, 1, 4711, INT_MAX};
     for (unsigned domain = 0; domain <= UINT8_MAX; domain++) {
@@ -209,8 +209,10 @@ static void adapters_return_codes(void) {
           DERRNO_ADVICE_RECONNECT);
     CHECK(derrno_is_unlisted(derrno_classify(derrno_from_nats_err(NULL, 3))));
     CHECK_CODE(derrno_from_connect(ECONNREFUSED), "errno:111@1+not_sent ECONNREFUSED");
-    CHECK(derrno_may_retry(derrno_classify(derrno_from_connect(ECONNREFUSED)), 0));
-    CHECK(!derrno_may_retry(derrno_classify(derrno_from_errno(ECONNREFUSED)), 0));
+    CHECK(derrno_may_retry(derrno_classify(derrno_from_connect(ECONNREFUSED)),
+                           DERRNO_OP_SINGLE_WRITE));
+    CHECK(!derrno_may_retry(derrno_classify(derrno_from_errno(ECONNREFUSED)),
+                           DERRNO_OP_SINGLE_WRITE));
     CHECK_CODE(derrno_from_fauna("time_out", 503), "fauna:time_out@503");
     CHECK_CODE(derrno_from_fauna("time_out", 503 + 0x10000), "fauna:time_out");
     CHECK(derrno_kind(derrno_classify(derrno_from_fauna(NULL, 404))) == DERRNO_KIND_NOT_FOUND);

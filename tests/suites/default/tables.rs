@@ -68,7 +68,7 @@ fn write_that_may_have_been_applied_is_not_retried() {
         match verdict.effect() {
             Effect::MAYBE_APPLIED | Effect::APPLIED => {
                 assert_eq!(
-                    verdict.may_retry(Operation::WRITE.new_session()),
+                    verdict.may_retry(Operation::SINGLE_WRITE.new_session()),
                     verdict.advice() == Advice::CONTINUE,
                     "{code}"
                 )
@@ -534,7 +534,7 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
                 "{code} with status {status}"
             );
             assert!(
-                !code.verdict().may_retry(Operation::WRITE),
+                !code.verdict().may_retry(Operation::SINGLE_WRITE),
                 "{code} with status {status}"
             );
             assert_eq!(code.native(), err);
@@ -554,11 +554,11 @@ fn kafka_retry_decisions_are_safe() {
     use derrno::codes::kafka::classify;
     for err in [15, 16, 51, -185] {
         assert!(
-            !classify(err).may_retry(Operation::WRITE)
+            !classify(err).may_retry(Operation::SINGLE_WRITE)
                 && classify(err).may_retry(Operation::IDEMPOTENT)
         );
         assert!(
-            !classify(err).may_retry(Operation::WRITE.transaction()),
+            !classify(err).may_retry(Operation::SINGLE_WRITE.transaction()),
             "{err}"
         );
     }
@@ -570,8 +570,8 @@ fn kafka_retry_decisions_are_safe() {
         );
     }
     assert!(
-        classify(120).may_retry(Operation::WRITE.transaction())
-            && !classify(49).may_retry(Operation::WRITE.transaction())
+        classify(120).may_retry(Operation::SINGLE_WRITE.transaction())
+            && !classify(49).may_retry(Operation::SINGLE_WRITE.transaction())
     );
     for err in [47, 48, 52, 82, 90, -144, -149, -150] {
         let any = Operation::IDEMPOTENT.transaction().new_session();

@@ -276,7 +276,7 @@ const COPY_USER: &str = r#"
 void USER(void) {
     const struct derrno_status ok = derrno_from_native(KAFKA, 0);
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = 0) derrno_retry_report(&retry, ok);
+    DERRNO_RETRY(&retry, .operation = DERRNO_OP_READ) derrno_retry_report(&retry, ok);
     printf("%d %d\n", derrno_kind(derrno_classify(derrno_from_native(0x81, 1))),
            derrno_retry_outcome(&retry) == DERRNO_DONE);
 }

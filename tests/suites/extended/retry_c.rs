@@ -179,7 +179,7 @@ fn mistakes_do_not_compile() {
         ),
         (
             "DERRNO_RETRY(r, .operation = DERRNO_OP_READ) return 1;",
-            "DERRNO_RETRY(r, .operation = DERRNO_OP_READ, .operation = DERRNO_OP_WRITE) return 1;",
+            "DERRNO_RETRY(r, .operation = DERRNO_OP_READ, .operation = DERRNO_OP_SINGLE_WRITE) return 1;",
         ),
         (
             "switch (derrno_retry_outcome(r)) { case DERRNO_DONE: case DERRNO_FAILED: case DERRNO_IN_DOUBT:; }",

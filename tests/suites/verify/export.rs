@@ -24,7 +24,7 @@ fn case(status: Status, text: &str) -> String {
         "lost": verdict.lost().name(),
         "doubt": Vec::from_iter(verdict.doubt().names()),
         "unlisted": verdict.is_unlisted(),
-        "may_retry": verdict.may_retry(Operation::WRITE),
+        "may_retry": verdict.may_retry(Operation::SINGLE_WRITE),
         "may_retry_idempotent": verdict.may_retry(Operation::IDEMPOTENT),
     });
     let arguments = json!([domain, status.native(), context, text, facts]);

@@ -51,7 +51,7 @@ const COLUMNS: &[Column] = &[
     ("lost", |row| row.verdict().lost().name().into()),
     ("verdict", |row| row.verdict().bits().into()),
     ("may_retry", |row| {
-        row.verdict().may_retry(Operation::WRITE).into()
+        row.verdict().may_retry(Operation::SINGLE_WRITE).into()
     }),
     ("may_retry_idempotent", |row| {
         row.verdict().may_retry(Operation::IDEMPOTENT).into()
@@ -140,7 +140,7 @@ pub(crate) fn object(code: Status) -> Value {
     let given_facts = [
         ("effect", verdict.effect().name().into()),
         ("verdict", verdict.bits().into()),
-        ("may_retry", may_retry(Operation::WRITE)),
+        ("may_retry", may_retry(Operation::SINGLE_WRITE)),
         ("may_retry_idempotent", may_retry(Operation::IDEMPOTENT)),
         ("doubt", doubt(verdict)),
         ("facts", facts(code)),

@@ -116,7 +116,7 @@ pub(crate) fn holds_classes(table: &Table) -> bool {
 pub(crate) fn retry(verdict: Verdict) -> &'static str {
     let may_retry = |operation: Operation| verdict.may_retry(operation.new_session());
     let loses_transaction = verdict.lost().includes(Lost::TRANSACTION);
-    if may_retry(Operation::WRITE) {
+    if may_retry(Operation::SINGLE_WRITE) {
         match verdict.lost() {
             Lost::NOTHING | Lost::STATEMENT => "yes",
             Lost::TRANSACTION | Lost::LINK => "yes; in a transaction, rerun the whole transaction",
@@ -126,7 +126,7 @@ pub(crate) fn retry(verdict: Verdict) -> &'static str {
         "only if the request is idempotent"
     } else if may_retry(Operation::IDEMPOTENT) {
         "only if the request is idempotent and can run in a new session"
-    } else if !may_retry(Operation::WRITE.transaction()) {
+    } else if !may_retry(Operation::SINGLE_WRITE.transaction()) {
         "not unchanged"
     } else if loses_transaction {
         "not this statement; run the whole transaction again"

@@ -19,7 +19,8 @@ static void close_client(void) {
 
 static enum derrno_outcome create_sequential(const char *path, int mode) {
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_NEW_SESSION) {
+    DERRNO_RETRY(&retry, .timeout_ms = 30000,
+                 .operation = DERRNO_OP_SINGLE_WRITE | DERRNO_OP_NEW_SESSION) {
         renew_session();
         const struct derrno_status status = DERRNO_ZOOKEEPER_CALL(
             zh, zoo_create(zh, path, "", 0, &ZOO_OPEN_ACL_UNSAFE, mode, held, sizeof held));

@@ -19,7 +19,7 @@ KEEP(derrno_request_outcome);
 KEEP(derrno_request_doubt);
 KEEP(derrno_request_stop_reason);
 KEEP(derrno_request_lost_leader);
-KEEP(derrno_request_remaining_ms);
+KEEP(derrno_request_missing_facts);
 KEEP(derrno_retry_after_http);
 KEEP(derrno_retry_after_grpc);
 KEEP(derrno_retry_after_fluss);
@@ -36,7 +36,7 @@ KEEP(derrno_retry_after_fluss);
 #define derrno_request_doubt c_derrno_request_doubt
 #define derrno_request_stop_reason c_derrno_request_stop_reason
 #define derrno_request_lost_leader c_derrno_request_lost_leader
-#define derrno_request_remaining_ms c_derrno_request_remaining_ms
+#define derrno_request_missing_facts c_derrno_request_missing_facts
 #define derrno_retry_after_http c_derrno_retry_after_http
 #define derrno_retry_after_grpc c_derrno_retry_after_grpc
 #define derrno_retry_after_fluss c_derrno_retry_after_fluss
@@ -162,8 +162,11 @@ static bool step(void) {
         options.min_pause_ms = rarely(number());
         options.max_pause_ms = rarely(number());
         options.dedup_window_ms = rarely(number());
-        options.operation =
-            (uint8_t)((1u << random % 5 >> 1) | (random & random >> 8 & 0x70) | rarely(word()));
+        options.key_age_ms = rarely(number());
+        options.resumed = rarely(1);
+        const uint32_t operation = 1u << random % 6 >> 1;
+        options.operation = (uint16_t)((operation ? operation : DERRNO_OP_SINGLE_WRITE) |
+                                       (random & random >> 8 & 0x70) | (rarely(word()) & 0x1ff));
         options.facts = (uint8_t)rarely(word());
         options.can_verify = choice >> 18 & 1;
         BOTH(init, request, &options, now);
@@ -191,7 +194,7 @@ static bool step(void) {
         break;
     case PARSE: same = parsers_agree(); break;
     }
-    same = same && memcmp(&rust, &c, sizeof c) == 0 && SAME(remaining_ms, request, now) &&
+    same = same && memcmp(&rust, &c, sizeof c) == 0 && SAME(missing_facts, request) &&
            SAME(outcome, request) && SAME(doubt, request) && SAME(stop_reason, request) &&
            SAME(attempts, request) && SAME(lost, request) && SAME(lost_leader, request);
     if (!same) {

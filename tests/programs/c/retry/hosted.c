@@ -24,7 +24,7 @@ static struct derrno_budget budget;
 // request ended as expected.
 static bool succeeds(struct derrno_budget *shared, bool refused) {
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = 600000, .budget = shared) {
+    DERRNO_RETRY(&retry, .timeout_ms = 600000, .operation = DERRNO_OP_READ, .budget = shared) {
         derrno_retry_report(&retry, refused ? derrno_from_connect(ECONNREFUSED) : derrno_ok());
         refused = false;
     }
@@ -113,7 +113,8 @@ static bool waits(uint32_t retry_after_ms, int signals_until_cancel) {
     struct derrno_retry retry;
     signals = stop = 0, cancel_after = signals_until_cancel;
     const uint32_t start = DERRNO_NOW_MS();
-    DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER, .cancel_on = &stop) {
+    DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER, .operation = DERRNO_OP_SINGLE_WRITE,
+                 .cancel_on = &stop) {
         if (derrno_retry_attempts(&retry) > 1) break;
         derrno_retry_report_attempt(
             &retry, (struct derrno_attempt){.status = derrno_from_connect(ECONNREFUSED),

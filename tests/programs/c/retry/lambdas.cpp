@@ -13,7 +13,7 @@ static void callbacks_can_ask_what_was_lost() {
     const auto result = derrno::retry(
         seconds(30),
         [&](const derrno::retry_state &state) {
-            CHECK(state.lost_leader() == (sent > 0) && state.remaining_ms() > 0);
+            CHECK(state.lost_leader() == (sent > 0));
             return sent++ ? derrno::attempt(LOST) : derrno::attempt(LOST).unsent();
         },
         [](const derrno::retry_state &state) {
@@ -24,7 +24,7 @@ static void callbacks_can_ask_what_was_lost() {
 
 static void an_exception_propagates() {
     derrno::budget budget;
-    const derrno::retry_options options(seconds(30), DERRNO_OP_WRITE, budget);
+    const derrno::retry_options options(seconds(30), DERRNO_OP_SINGLE_WRITE, budget);
     try {
         (void)derrno::retry(
             options, [] { return LOST; },
@@ -48,8 +48,7 @@ static void attempts_and_options() {
           DERRNO_STOP_PUSHBACK);
     CHECK(reason(plain, invalid.verdict(0)) == DERRNO_STOP_NOT_RETRYABLE);
     CHECK(reason(plain.cancel_on(stop)) == DERRNO_STOP_CANCELLED);
-    CHECK(reason(unique) == DERRNO_STOP_DEDUP_WINDOW);
-    CHECK(reason(unique.dedup_window(hours(2))) == DERRNO_STOP_NONE);
+    CHECK(reason(unique.dedup_window(duration<double>(0.001)), LOST) == DERRNO_STOP_DEDUP_WINDOW);
     CHECK(reason(seconds(-1)) == DERRNO_STOP_INVALID_OPTIONS);
     CHECK(reason(duration<double>(-1e-9)) == DERRNO_STOP_INVALID_OPTIONS);
     CHECK(reason(plain.pause(seconds(2), seconds(1))) == DERRNO_STOP_INVALID_OPTIONS);

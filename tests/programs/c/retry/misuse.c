@@ -1,6 +1,7 @@
 // Tests correct and incorrect uses of <derrno/retry.h>. The safety rules have tests of their own.
 #include "clock.h"
 
+#define WRITE .operation = DERRNO_OP_SINGLE_WRITE
 #define START(...) derrno_retry_init(&retry, (struct derrno_retry_options){__VA_ARGS__})
 // Runs a loop whose first attempt returns `first`, and whose later attempts return `rest`.
 #define RUN(first, rest, ...) \
@@ -32,28 +33,27 @@ static enum derrno_retry_action advance(void) {
 }
 
 static void outcomes(void) {
-    RUN(OK, OK, .timeout_ms = 30000);
+    RUN(OK, OK, WRITE, .timeout_ms = 30000);
     ENDED(DONE, NONE, 1);
     CHECK(sleeps == 0 && draws == 0);
-    RUN(INVALID, OK, .timeout_ms = 30000);
+    RUN(INVALID, OK, WRITE, .timeout_ms = 30000);
     ENDED(FAILED, NOT_RETRYABLE, 1);
     CHECK(derrno_retry_status(&retry).native == INVALID.native);
-    RUN(LOST, OK, .timeout_ms = 30000, .operation = DERRNO_OP_WRITE);
+    RUN(LOST, OK, .timeout_ms = 30000, .operation = DERRNO_OP_SINGLE_WRITE);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     RUN(REFUSED, OK, .operation = DERRNO_OP_READ);
     ENDED(FAILED, DEADLINE, 1);
-    RUN(derrno_from_errno(EEXIST), OK, .facts = DERRNO_FACT_SENT_ONCE);
+    RUN(derrno_from_errno(EEXIST), OK, WRITE, .facts = DERRNO_FACT_SENT_ONCE);
     ENDED(FAILED, NOT_RETRYABLE, 1);
 
     const uint32_t start = now;
-    RUN(REFUSED, OK, .timeout_ms = 5000, .min_pause_ms = 700, .max_pause_ms = 700);
-    CHECK(now - start == 700 && derrno_retry_remaining_ms(&retry) == 4300);
+    RUN(REFUSED, OK, WRITE, .timeout_ms = 5000, .min_pause_ms = 700, .max_pause_ms = 700);
+    CHECK(now - start == 700);
 
     DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER, .operation = DERRNO_OP_READ) {
         const bool is_retry = derrno_retry_attempts(&retry) > 1;
         CHECK(derrno_retry_lost_leader(&retry) == is_retry);
         CHECK(derrno_retry_lost(&retry) == (is_retry ? DERRNO_LOST_LINK : DERRNO_LOST_NOTHING));
-        CHECK(derrno_retry_remaining_ms(&retry) == DERRNO_FOREVER);
         derrno_retry_report(&retry, is_retry ? OK : LOST);
     }
     ENDED(DONE, NONE, 2);
@@ -62,7 +62,7 @@ static void outcomes(void) {
 static void verify(void) {
     int result = DERRNO_FOUND;
     const struct derrno_retry_options options = {
-        .timeout_ms = 30000, .verify = fixed_result, .arg = &result};
+        WRITE, .timeout_ms = 30000, .verify = fixed_result, .arg = &result};
 #define VERIFY(value) \
     result = value; \
     DERRNO_RETRY_WITH(&retry, options) \
@@ -84,16 +84,17 @@ static void verify(void) {
 
 static void invalid_options(void) {
     static const struct derrno_retry_options invalid[] = {
-        {.timeout_ms = -1},
-        {.min_pause_ms = -1},
-        {.max_pause_ms = -1},
+        {.timeout_ms = 30000},
+        {WRITE, .timeout_ms = -1},
+        {WRITE, .min_pause_ms = -1},
+        {WRITE, .max_pause_ms = -1},
         {.operation = DERRNO_OP_UNIQUE, .dedup_window_ms = -1},
         {.timeout_ms = DERRNO_OP_READ, .operation = 30000},
-        {.operation = DERRNO_OP_READ | DERRNO_OP_WRITE},
+        {.operation = DERRNO_OP_READ | DERRNO_OP_SINGLE_WRITE},
         {.operation = DERRNO_OP_UNIQUE | DERRNO_OP_IDEMPOTENT},
         {.operation = DERRNO_OP_UNIQUE | DERRNO_OP_REREADS},
         {.operation = DERRNO_FACT_READ},
-        {.facts = DERRNO_OP_WRITE},
+        {WRITE, .facts = DERRNO_OP_SINGLE_WRITE},
         {.operation = DERRNO_OP_TRANSACTION, .facts = DERRNO_FACT_BEFORE_COMMIT},
         {.operation = DERRNO_OP_SEVERAL_STEPS, .verify = fixed_result},
     };
@@ -101,11 +102,6 @@ static void invalid_options(void) {
         DERRNO_RETRY_WITH(&retry, invalid[i]) CHECK(false);
         ENDED(FAILED, INVALID_OPTIONS, 0);
     }
-    RUN(OK, OK, .timeout_ms = DERRNO_FOREVER, .operation = DERRNO_OP_UNIQUE);
-    ENDED(FAILED, DEDUP_WINDOW, 0);
-    RUN(OK, OK, .timeout_ms = DERRNO_FOREVER, .operation = DERRNO_OP_UNIQUE,
-        .dedup_window_ms = DERRNO_FOREVER);
-    ENDED(DONE, NONE, 1);
 }
 
 static void only_a_successful_code_is_a_success(void) {
@@ -118,7 +114,8 @@ static void only_a_successful_code_is_a_success(void) {
         {.status = OK, .unsent = true},
     };
     for (size_t i = 0; i < sizeof attempts / sizeof *attempts; i++) {
-        DERRNO_RETRY(&retry, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempts[i]);
+        DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000)
+            derrno_retry_report_attempt(&retry, attempts[i]);
         CHECK(derrno_retry_outcome(&retry) ==
               (attempts[i].unsent ? DERRNO_FAILED : DERRNO_IN_DOUBT));
     }
@@ -126,23 +123,23 @@ static void only_a_successful_code_is_a_success(void) {
 
 static void only_facts_clear_the_doubt_of_a_listed_code(void) {
     struct derrno_attempt attempt = {.status = LOST, .verdict = DERRNO_VERDICT_BUSY};
-    DERRNO_RETRY(&retry, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempt);
+    DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempt);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     attempt.status = derrno_with_facts(LOST, DERRNO_FACT_NOT_SENT);
-    DERRNO_RETRY(&retry, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempt);
+    DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempt);
     CHECK(derrno_retry_outcome(&retry) == DERRNO_FAILED);
 }
 
 static void missing_and_extra_reports(void) {
     DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_IDEMPOTENT) continue;
     ENDED(IN_DOUBT, MISUSE, 1);
-    DERRNO_RETRY(&retry, .timeout_ms = 30000) break;
+    DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000) break;
     ENDED(IN_DOUBT, NONE, 1);
-    DERRNO_RETRY(&retry, .timeout_ms = 30000)
+    DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000)
         derrno_retry_report_verification(&retry, DERRNO_FOUND);
     ENDED(IN_DOUBT, MISUSE, 1);
     for (int i = 0; i < 4; i++) {
-        DERRNO_RETRY(&retry, .timeout_ms = 30000) {
+        DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000) {
             derrno_retry_report(&retry, i / 2 ? OK : REFUSED);
             derrno_retry_report(&retry, i % 2 ? OK : REFUSED);
         }
@@ -154,8 +151,8 @@ static void reuse(void) {
     int sent = 0;
     struct derrno_retry inner[2], *next = inner;
     for (int i = 0; i < 2; i++) {
-        DERRNO_RETRY(&retry, .timeout_ms = 30000) {
-            DERRNO_RETRY(next++, .timeout_ms = 30000) derrno_retry_report(&inner[i], OK);
+        DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000) {
+            DERRNO_RETRY(next++, WRITE, .timeout_ms = 30000) derrno_retry_report(&inner[i], OK);
             sent++;
             derrno_retry_report(&retry, OK);
             break;
@@ -176,7 +173,7 @@ static void retry_after(void) {
     const uint32_t start = now;
     struct derrno_attempt attempt = {.status = INVALID, .verdict = DERRNO_VERDICT_BUSY};
     attempt.retry_after_ms = derrno_retry_after_http(" 5 ", 3);
-    DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER) {
+    DERRNO_RETRY(&retry, WRITE, .timeout_ms = DERRNO_FOREVER) {
         derrno_retry_report_attempt(&retry, attempt);
         attempt.retry_after_ms = derrno_retry_after_grpc("-1", 2);
     }
@@ -188,7 +185,7 @@ static void retry_after(void) {
 
 static void event_loop(void) {
     int found = DERRNO_PENDING, stop = 0;
-    START(.timeout_ms = 30000, .verify = fixed_result, .arg = &found);
+    START(WRITE, .timeout_ms = 30000, .verify = fixed_result, .arg = &found);
     CHECK(advance() == DERRNO_SEND && derrno_retry_poll(&retry).action == DERRNO_WAIT);
     verifications = 0;
     derrno_retry_report(&retry, LOST);
@@ -200,7 +197,7 @@ static void event_loop(void) {
     ENDED(DONE, NONE, 1);
 
     // Neither the timeout nor the cancel flag finishes a request whose attempt is in flight.
-    START(.timeout_ms = 1000, .cancel_on = &stop);
+    START(WRITE, .timeout_ms = 1000, .cancel_on = &stop);
     CHECK(advance() == DERRNO_SEND);
     now += 5000, stop = 1;
     CHECK(derrno_retry_poll(&retry).action == DERRNO_WAIT);
@@ -208,9 +205,9 @@ static void event_loop(void) {
     CHECK(advance() == DERRNO_FINISHED);
     ENDED(DONE, NONE, 1);
 
-    RUN(OK, OK, .timeout_ms = 1000, .cancel_on = &stop);
+    RUN(OK, OK, WRITE, .timeout_ms = 1000, .cancel_on = &stop);
     ENDED(FAILED, CANCELLED, 0);
-    START(.timeout_ms = 1000);
+    START(WRITE, .timeout_ms = 1000);
     CHECK(advance() == DERRNO_SEND);
     derrno_retry_cancel(&retry);
     derrno_retry_report(&retry, REFUSED);
@@ -219,7 +216,7 @@ static void event_loop(void) {
 
 static void format(void) {
     char whole[300];
-    RUN(REFUSED, OK, .timeout_ms = 30000);
+    RUN(REFUSED, OK, WRITE, .timeout_ms = 30000);
     derrno_retry_format(whole, sizeof whole, &retry);
     CHECK_STR(whole, "done after 2 attempts");
     // An attempt that is in doubt for an unknown reason makes every sentence about doubt false.
@@ -244,10 +241,10 @@ static void format(void) {
 
 static void budget(void) {
     struct derrno_budget shared = {{0}};
-    RUN(REFUSED, REFUSED, .timeout_ms = 30000, .budget = &shared);
+    RUN(REFUSED, REFUSED, WRITE, .timeout_ms = 30000, .budget = &shared);
     ENDED(FAILED, BUDGET, 5);
-    for (int i = 0; i < 11; i++) RUN(OK, OK, .budget = &shared);
-    RUN(REFUSED, REFUSED, .timeout_ms = 30000, .budget = &shared);
+    for (int i = 0; i < 11; i++) RUN(OK, OK, WRITE, .budget = &shared);
+    RUN(REFUSED, REFUSED, WRITE, .timeout_ms = 30000, .budget = &shared);
     ENDED(FAILED, BUDGET, 2);
 }
 

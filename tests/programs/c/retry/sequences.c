@@ -73,7 +73,7 @@ static bool body(struct derrno_retry *retry, struct truth *truth) {
 }
 
 static void request(int depth) {
-    static const int operations[] = {DERRNO_OP_WRITE, DERRNO_OP_IDEMPOTENT, DERRNO_OP_UNIQUE,
+    static const int operations[] = {DERRNO_OP_SINGLE_WRITE, DERRNO_OP_IDEMPOTENT, DERRNO_OP_UNIQUE,
                                      DERRNO_OP_SEVERAL_STEPS};
     static const int32_t timeouts[] = {0, 100, 2000, 30000};
     struct truth truth = {operations[draw() % 4], 0, depth};

@@ -33,7 +33,7 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
     let is_unsafe = |code: &Status| {
         let verdict = code.verdict();
         verdict.effect() != Effect::MAYBE_APPLIED
-            || verdict.may_retry(Operation::WRITE.transaction().new_session())
+            || verdict.may_retry(Operation::SINGLE_WRITE.transaction().new_session())
     };
     let all = decoded
         .into_iter()
@@ -52,7 +52,7 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
         assert!(
             code.with_facts(Facts::SENT_ONCE)
                 .verdict()
-                .may_retry(Operation::WRITE),
+                .may_retry(Operation::SINGLE_WRITE),
             "{code}"
         );
     }

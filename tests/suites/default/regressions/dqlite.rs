@@ -68,7 +68,9 @@ fn raft_text_with_code_1_is_a_raft_error_not_an_sql_error() {
             "{text}"
         );
         assert!(
-            !failure(1, text).verdict().may_retry(Operation::WRITE),
+            !failure(1, text)
+                .verdict()
+                .may_retry(Operation::SINGLE_WRITE),
             "{text}"
         );
     }
@@ -125,7 +127,8 @@ fn request_with_several_statements_is_not_retried() {
         dqlite::from_failure(10250, b"not leader"),
     ] {
         assert!(
-            code.verdict().may_retry(Operation::WRITE.new_session()),
+            code.verdict()
+                .may_retry(Operation::SINGLE_WRITE.new_session()),
             "{code}"
         );
         assert!(

@@ -20,7 +20,7 @@ fn in_doubt(code: Status, kind: Kind) {
         "{code}"
     );
     assert!(
-        !verdict.may_retry(Operation::WRITE.transaction().new_session()),
+        !verdict.may_retry(Operation::SINGLE_WRITE.transaction().new_session()),
         "{code}"
     );
 }

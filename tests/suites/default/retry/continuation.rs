@@ -101,7 +101,11 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
             read_back,
             "{code}: continuing needs no read-back"
         );
-        for operation in [Operation::WRITE, Operation::IDEMPOTENT, Operation::READ] {
+        for operation in [
+            Operation::SINGLE_WRITE,
+            Operation::IDEMPOTENT,
+            Operation::READ,
+        ] {
             let mut caller = Caller::new(60_000, operation);
             (0..500).for_each(|_| assert_eq!(caller.attempt(verdict), Step::Send, "{code}"));
             assert_eq!(caller.request.attempts(), 1, "{code}");
@@ -117,7 +121,7 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
 #[test]
 fn operation_interrupted_by_the_deadline_is_in_doubt() {
     for code in codes(CONTINUE) {
-        let mut caller = Caller::new(2_000, Operation::WRITE);
+        let mut caller = Caller::new(2_000, Operation::SINGLE_WRITE);
         let start = caller.now;
         while caller.wait() == Step::Send {
             caller.report(failure(code.verdict()));
@@ -133,7 +137,7 @@ fn operation_interrupted_by_the_deadline_is_in_doubt() {
 #[test]
 fn a_call_that_did_nothing_is_retried_and_never_in_doubt() {
     for code in codes(NOT_STARTED) {
-        let mut caller = Caller::new(2_000, Operation::WRITE);
+        let mut caller = Caller::new(2_000, Operation::SINGLE_WRITE);
         while caller.wait() == Step::Send {
             caller.report(failure(code.verdict()));
         }
@@ -146,7 +150,7 @@ fn a_call_that_did_nothing_is_retried_and_never_in_doubt() {
 fn request_is_not_retried_if_that_could_apply_it_twice() {
     for code in codes(WAIT_ELSEWHERE) {
         assert_eq!(
-            Caller::new(60_000, Operation::WRITE).attempt(code.verdict()),
+            Caller::new(60_000, Operation::SINGLE_WRITE).attempt(code.verdict()),
             IN_DOUBT,
             "{code}"
         );

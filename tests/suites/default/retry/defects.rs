@@ -1,6 +1,6 @@
 //! Shows that the model can fail.
 
-use derrno::retry::{Options, Step, Verification};
+use derrno::retry::{FOREVER, Options, Step, Verification};
 use derrno::{Facts, Kind, Operation, Verdict};
 use derrno_tests::retry::State;
 
@@ -25,7 +25,15 @@ enum Defect {
     /// `verify` is not called after the deadline.
     SkipsLateVerify,
     /// A resumed request starts without doubt.
-    IgnoresResent,
+    IgnoresResumed,
+    /// A resumed request whose options are refused reports that it failed.
+    FailsWhenRefused,
+    /// The deduplication window starts again when a request is resumed.
+    RestartsWindow,
+    /// A write in doubt is resent until the timeout, whatever the window.
+    IgnoresWindow,
+    /// The deadline interrupts an attempt, whose response is then never read.
+    AbandonsAtDeadline,
 }
 use Defect::*;
 
@@ -36,7 +44,9 @@ impl Engine for Defect {
             IgnoresSession => options.operation = options.operation.new_session(),
             RedoesStatement => options.operation = options.operation.transaction(),
             AcceptsUniqueRereads => options.operation = Operation::UNIQUE.transaction(),
-            IgnoresResent => options.facts = Facts::NONE,
+            IgnoresResumed | FailsWhenRefused => options.resumed = false,
+            RestartsWindow => options.key_age_ms = 1,
+            IgnoresWindow => options.dedup_window_ms = FOREVER,
             _ => {}
         }
         Rust.start(&options)
@@ -62,6 +72,9 @@ impl Engine for Defect {
             failure.verdict = failure.verdict.given(Facts::BEFORE_COMMIT);
             failure.status = failure.status.without_facts();
         }
+        if *self == AbandonsAtDeadline && report.now >= TIMEOUT_MS {
+            report.failure = super::failure(Verdict::from_kind(Kind::TIMEOUT));
+        }
         Rust.fail(request, &report)
     }
 
@@ -75,7 +88,7 @@ impl Engine for Defect {
 #[test]
 fn the_model_catches_earlier_defects() {
     use Call::*;
-    let (write, unique) = (Operation::WRITE, Operation::UNIQUE);
+    let (write, unique) = (Operation::SINGLE_WRITE, Operation::UNIQUE);
     for (defect, operation, call, expected) in [
         (TrustsNotFound, write, First, STORED_TWICE),
         (
@@ -95,17 +108,32 @@ fn the_model_catches_earlier_defects() {
         (TrustsRejection, unique, Repeated, OWN_KEY_FAILED),
         (
             IgnoresBeforeCommit,
-            write.transaction(),
+            Operation::TRANSACTION,
             First,
             NEEDLESS_DOUBT,
         ),
         (SkipsLateVerify, write, First, NEVER_VERIFIED),
-        (IgnoresResent, unique, Resumed, FAILED_BUT_STORED),
+        (IgnoresResumed, unique, Resumed(0), FAILED_BUT_STORED),
+        (
+            FailsWhenRefused,
+            unique.rereads(),
+            Resumed(0),
+            FAILED_BUT_STORED,
+        ),
+        (
+            RestartsWindow,
+            unique,
+            Resumed(KEY_AGES_MS[1]),
+            STORED_TWICE,
+        ),
+        (IgnoresWindow, unique, First, STORED_TWICE),
+        (AbandonsAtDeadline, write, First, NEEDLESS_DOUBT),
     ] {
         let declared = Declared {
             operation,
             can_verify: true,
             call,
+            key_expires: matches!(defect, RestartsWindow | IgnoresWindow),
         };
         let (_, violations) = check(&defect, std::iter::once(declared));
         assert!(violations.contains(expected), "{defect:?}: {violations:?}");

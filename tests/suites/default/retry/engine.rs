@@ -57,11 +57,12 @@ impl Engine for Rust {}
 // in both languages.
 #[repr(C)]
 struct COptions {
-    times_ms: [u32; 4],
+    times_ms: [u32; 5],
     facts: u16,
-    operation: u8,
+    operation: u16,
     can_verify: bool,
-    reserved: [u32; 3],
+    resumed: bool,
+    reserved: [u16; 3],
 }
 
 const POLL_FINISHED: u32 = 0;
@@ -129,10 +130,12 @@ impl Engine for C {
                 options.min_pause_ms,
                 options.max_pause_ms,
                 options.dedup_window_ms,
+                options.key_age_ms,
             ],
             operation: options.operation.bits(),
             facts: options.facts.bits(),
             can_verify: options.can_verify,
+            resumed: options.resumed,
             reserved: [0; 3],
         };
         (self.init)(&mut request, &options, 0);

@@ -13,19 +13,19 @@ use super::{Caller, DONE, FAILED, rows, verdicts};
 const FILE: &str = "tests/data/snapshots/decisions.txt";
 const HEAD: &str = "\
 # What the retry engine does after a first failure, by kind, advice, effect and lost.
-# D done, F failed, ? in doubt, s send, v verify. The operations are write, write with verify, read,
-# idempotent, unique, several steps, write that rereads, and transaction. The second group is for
-# the same operations if they accept a new session.
+# D done, F failed, ? in doubt, s send, v verify. The operations are single write, the same with
+# verify, read, idempotent, unique, several steps, single write that rereads, and transaction. The
+# second group is for the same operations if they accept a new session.
 ";
 const SHOWN: [(Operation, bool); 8] = [
-    (Operation::WRITE, false),
-    (Operation::WRITE, true),
+    (Operation::SINGLE_WRITE, false),
+    (Operation::SINGLE_WRITE, true),
     (Operation::READ, false),
     (Operation::IDEMPOTENT, false),
     (Operation::UNIQUE, false),
     (Operation::SEVERAL_STEPS, false),
-    (Operation::WRITE.rereads(), false),
-    (Operation::WRITE.transaction(), false),
+    (Operation::SINGLE_WRITE.rereads(), false),
+    (Operation::TRANSACTION, false),
 ];
 
 fn decision(verdict: Verdict, operation: Operation, can_verify: bool) -> char {
@@ -43,7 +43,7 @@ fn decision(verdict: Verdict, operation: Operation, can_verify: bool) -> char {
 #[test]
 fn may_retry_is_the_first_decision_of_the_loop() {
     for verdict in verdicts().into_iter().chain([Verdict::OK]) {
-        for operation in (0..=u8::MAX).map(Operation::from_bits) {
+        for operation in (0..=0x100).map(Operation::from_bits) {
             let refusal = Caller::new(0, operation).request.stop_reason();
             let retries = refusal != Some(StopReason::InvalidOptions)
                 && decision(verdict, operation, false) == 's';

@@ -20,9 +20,12 @@ fn refusal(operation: Operation, change: impl FnOnce(&mut Options)) -> Option<St
 
 #[test]
 fn contradictory_options_fail_before_anything_is_sent() {
-    let (write, steps) = (Operation::WRITE, Operation::SEVERAL_STEPS);
+    let (write, steps) = (Operation::SINGLE_WRITE, Operation::SEVERAL_STEPS);
     let both = Operation::from_bits(Operation::READ.bits() | Operation::UNIQUE.bits());
     for (case, reason) in [
+        refusal(Operation::from_bits(0), |_| {}),
+        refusal(Operation::from_bits(0).new_session(), |_| {}),
+        refusal(Operation::from_bits(write.bits() | 0x100), |_| {}),
         refusal(both, |_| {}),
         refusal(Operation::UNIQUE.rereads(), |_| {}),
         refusal(steps.transaction(), |_| {}),
@@ -50,20 +53,23 @@ fn contradictory_options_fail_before_anything_is_sent() {
 }
 
 #[test]
-fn a_unique_request_cannot_outlast_the_deduplication_window() {
-    let refused = Some(StopReason::DedupWindow);
-    for (timeout_ms, window_ms, expected) in [
-        (MINUTE_MS, 0, None),
-        (MINUTE_MS + 1, 0, refused),
-        (FOREVER, 0, refused),
-        (5_000, 10_000, None),
-        (5_001, 10_000, refused),
-        (FOREVER, FOREVER, None),
-    ] {
-        let reason = refusal(Operation::UNIQUE, |options| {
-            (options.timeout_ms, options.dedup_window_ms) = (timeout_ms, window_ms);
-        });
-        assert_eq!(reason, expected, "{timeout_ms} of {window_ms}");
+fn a_write_in_doubt_is_resent_during_half_of_the_window_that_follows_its_first_send() {
+    for (window_ms, half_ms) in [(0, MINUTE_MS), (10_000, 5_000)] {
+        let mut options = Options::new(FOREVER, Operation::UNIQUE);
+        options.dedup_window_ms = window_ms;
+        let mut caller = Caller::with(options);
+        // A refused attempt stores no key, so it does not start the window.
+        while caller.now < 10 * MINUTE_MS {
+            caller.fail(Kind::BUSY);
+        }
+        caller.wait();
+        let first_send = caller.now;
+        caller.report(failure(Verdict::from_kind(Kind::TIMEOUT)));
+        while caller.wait() == Step::Send {
+            caller.report(failure(Verdict::from_kind(Kind::BUSY)));
+        }
+        assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::DedupWindow));
+        assert!((half_ms - 100..half_ms).contains(&(caller.now - first_send)));
     }
 }
 
@@ -78,43 +84,42 @@ fn an_unknown_advice_or_effect_is_treated_cautiously() {
             "{advice:?}"
         );
     }
-    let mut caller = Caller::new(MINUTE_MS, Operation::WRITE);
+    let mut caller = Caller::new(MINUTE_MS, Operation::SINGLE_WRITE);
     assert_eq!(caller.attempt(busy.with_effect(Effect::NONE)), IN_DOUBT);
 }
 
 #[test]
-fn only_a_write_that_can_be_resumed_starts_in_doubt() {
-    for (operation, expected) in [
-        (Operation::UNIQUE, Outcome::InDoubt),
-        (Operation::IDEMPOTENT, Outcome::InDoubt),
-        (Operation::READ, Outcome::Failed),
-        (Operation::WRITE, Outcome::Failed),
-    ] {
-        let mut options = Options::new(MINUTE_MS, operation);
-        options.facts = Facts::RESENT;
-        assert_eq!(Request::new(&options, 0).outcome(), expected);
-    }
+fn the_fact_resent_does_not_resume_a_request() {
+    let mut options = Options::new(MINUTE_MS, Operation::UNIQUE);
+    options.facts = Facts::RESENT;
+    assert_eq!(Request::new(&options, 0).outcome(), Outcome::Failed);
 }
 
 #[test]
 fn a_long_timeout_is_clamped() {
-    let request = |timeout, now| Request::new(&Options::new(timeout, Operation::WRITE), now);
-    assert_eq!(
-        [0, 5_000, 1 << 31, u32::MAX - 1, FOREVER]
-            .map(|timeout| request(timeout, 7).remaining_ms(7)),
-        [0, 5_000, 0x7fff_0000, 0x7fff_0000, FOREVER]
-    );
-    assert_eq!(
-        request(u32::MAX - 1, 0xffff).remaining_ms(0),
-        0x7fff_ffff,
-        "it does not expire if the clock steps back by a minute"
-    );
+    const LONGEST_MS: u32 = 0x7fff_0000;
+    let retries_after = |timeout_ms, elapsed_ms| {
+        let mut caller = Caller::new(timeout_ms, Operation::READ);
+        caller.wait();
+        caller.now = caller.now.wrapping_add(elapsed_ms);
+        caller.report(failure(Verdict::from_kind(Kind::BUSY))) == Step::Send
+    };
+    for timeout_ms in [1 << 31, FOREVER - 1] {
+        assert!(retries_after(timeout_ms, LONGEST_MS - 100));
+        assert!(!retries_after(timeout_ms, LONGEST_MS));
+        let clock_steps_back = MINUTE_MS.wrapping_neg();
+        assert!(retries_after(timeout_ms, clock_steps_back));
+    }
+    assert!(retries_after(FOREVER, LONGEST_MS));
 }
 
 #[test]
 fn a_zero_timeout_allows_one_attempt() {
-    assert_eq!(Caller::new(0, Operation::WRITE).attempt(Verdict::OK), DONE);
-    let mut caller = Caller::new(0, Operation::WRITE);
+    assert_eq!(
+        Caller::new(0, Operation::SINGLE_WRITE).attempt(Verdict::OK),
+        DONE
+    );
+    let mut caller = Caller::new(0, Operation::SINGLE_WRITE);
     caller.fail(Kind::BUSY);
     assert_eq!(caller.stopped(), (FAILED, StopReason::Deadline));
 }
@@ -132,7 +137,7 @@ fn polling_during_an_attempt_does_not_start_another() {
 #[test]
 fn a_result_that_was_not_asked_for_ends_in_doubt() {
     for earlier in [None, Some(Kind::OK), Some(Kind::BUSY), Some(Kind::TIMEOUT)] {
-        let mut caller = Caller::verifying(Operation::WRITE);
+        let mut caller = Caller::verifying(Operation::SINGLE_WRITE);
         earlier.map(|kind| caller.fail(kind));
         let [mut succeeds, mut fails, mut verifies] = [(); 3].map(|()| caller.clone());
         succeeds.report(failure(Verdict::OK));
@@ -153,7 +158,7 @@ fn a_result_that_was_not_asked_for_ends_in_doubt() {
 #[test]
 fn verify_is_asked_briefly_if_it_finds_nothing_and_until_the_deadline_during_an_outage() {
     let duration_ms = |answer| {
-        let mut caller = Caller::verifying(Operation::WRITE);
+        let mut caller = Caller::verifying(Operation::SINGLE_WRITE);
         caller.fail(Kind::TIMEOUT);
         while caller.wait() == Step::Verify {
             caller
@@ -174,8 +179,9 @@ fn calls_in_any_order_neither_panic_nor_revive_a_finished_request() {
     let (mut random, budget, mut now) = (Random(1), Budget::new(), 0_u32);
     let mut number = || random.next() >> random.below(32);
     for _ in 0..20_000 {
-        let mut options = Options::new(number(), Operation::from_bits(number() as u8 & 0x53));
+        let mut options = Options::new(number(), Operation::from_bits(number() as u16 & 0xd7));
         options.can_verify = number() % 2 == 0;
+        options.key_age_ms = number() >> 8;
         (options.min_pause_ms, options.max_pause_ms) = (number() >> 8, number());
         let mut request = Request::new(&options, now);
         for _ in 0..20 {

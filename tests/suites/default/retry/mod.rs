@@ -1,5 +1,6 @@
 //! Tests the retry engine.
 
+mod cases;
 mod continuation;
 mod defects;
 mod engine;
@@ -46,6 +47,12 @@ fn rows() -> impl Iterator<Item = Verdict> {
 
 fn failure(verdict: Verdict) -> Failure {
     Failure::with_verdict(Status::new(Domain::NONE, 0), verdict)
+}
+
+/// Returns the failure of an attempt that sent none of its steps.
+fn unsent(mut failure: Failure) -> Failure {
+    failure.unsent = true;
+    failure
 }
 
 /// A request on a virtual clock.

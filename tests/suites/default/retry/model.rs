@@ -5,19 +5,20 @@
 //! applied, or delayed until any later time, even after the loop has ended. Another client may take
 //! a unique key, and the deadline, a cancellation or an empty budget may arrive at any step.
 //! `verify` may give any answer that is true. The request may also be a second call with the same
-//! key, with or without the fact `resent`, whose first call has been stored or is still on its way.
+//! key, resumed or not, whose first call has been stored or is still on its way. If the key
+//! expires, half of its window may pass at any step, and the server then stores a new copy again.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use derrno::retry::retry_after::NEVER;
-use derrno::retry::{Budget, Failure, Options, Outcome, Step, StopReason, Verification};
+use derrno::retry::{Budget, FOREVER, Failure, Options, Outcome, Step, StopReason, Verification};
 use derrno::{Advice, Effect, Facts, Kind, Lost, Operation, Verdict};
 use derrno_tests::retry::State;
 use foldhash::{HashMap, HashSet};
 
 use super::engine::{C, Engine, Report, Rust};
-use super::{failure, verdicts};
+use super::{failure, unsent, verdicts};
 
 /// An earlier call with the same key counts as one attempt.
 const MAX_ATTEMPTS: u32 = 4;
@@ -25,10 +26,14 @@ const MAX_ATTEMPTS: u32 = 4;
 /// run of "not found".
 const MAX_DETOURS: u8 = 1;
 pub(super) const TIMEOUT_MS: u32 = 60_000;
-// Safety must not depend on the clock, so the clock need not be consistent. Using only these times
-// keeps the number of states finite.
+// Apart from the window, safety must not depend on the clock, so the clock need not be consistent.
+// Using only these times keeps the number of states finite.
 const REPORTED_AT: u32 = 0;
-const AFTER_ANY_PAUSE: u32 = TIMEOUT_MS / 2;
+const AFTER_ANY_PAUSE: u32 = 10_000;
+pub(super) const WINDOW_MS: u32 = 40_000;
+const HALF_A_WINDOW_LATER: u32 = AFTER_ANY_PAUSE + WINDOW_MS / 2;
+/// The ages at which a key is resumed. The second has used up its half by `AFTER_ANY_PAUSE`.
+pub(super) const KEY_AGES_MS: [u32; 2] = [1, WINDOW_MS / 2 - AFTER_ANY_PAUSE];
 
 pub(super) const STORED_TWICE: &str = "stored twice";
 pub(super) const FAILED_BUT_STORED: &str = "failed but stored";
@@ -48,34 +53,55 @@ const OVERRAN: &str = "did more than one read after the deadline";
 pub(super) struct Declared {
     pub(super) operation: Operation,
     pub(super) can_verify: bool,
-    /// Whether an earlier call had the same key, and whether the fact `resent` says so.
     pub(super) call: Call,
+    /// Whether the server forgets a key after [`WINDOW_MS`].
+    pub(super) key_expires: bool,
 }
 
+/// Whether an earlier call had the same key.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Call {
     First,
+    /// The caller does not say so.
     Repeated,
-    Resumed,
+    /// The caller states the key's age in milliseconds, or zero to leave it out.
+    Resumed(u32),
 }
 
 impl Declared {
     fn all() -> impl Iterator<Item = Declared> {
-        let operations = (0..=u8::MAX).map(Operation::from_bits);
-        let all = operations.flat_map(|operation| {
-            [Call::First, Call::Repeated, Call::Resumed].map(|call| {
-                [false, true].map(|can_verify| Declared {
-                    operation,
-                    can_verify,
-                    call,
+        let calls = [Call::First, Call::Repeated, Call::Resumed(0)].map(|call| (call, false));
+        let expiring = [0, KEY_AGES_MS[0], KEY_AGES_MS[1]].map(Call::Resumed);
+        let expiring = expiring.into_iter().chain([Call::First]);
+        let calls = calls.into_iter().chain(expiring.map(|call| (call, true)));
+        let all = calls.flat_map(|(call, key_expires)| {
+            (0..=0xff)
+                .map(Operation::from_bits)
+                .flat_map(move |operation| {
+                    [false, true].map(|can_verify| Declared {
+                        operation,
+                        can_verify,
+                        call,
+                        key_expires,
+                    })
                 })
-            })
         });
-        all.flatten().filter(|declared| match declared.call {
-            Call::First => true,
-            Call::Repeated => declared.has(Operation::UNIQUE),
-            Call::Resumed => declared.has(Operation::UNIQUE) || declared.has(Operation::IDEMPOTENT),
+        all.filter(|declared| {
+            let needs_key = declared.key_expires || declared.call == Call::Repeated;
+            !needs_key || declared.has(Operation::UNIQUE)
         })
+    }
+
+    fn options(self) -> Options {
+        let mut options = Options::new(TIMEOUT_MS, self.operation);
+        (options.can_verify, options.max_pause_ms) = (self.can_verify, 1);
+        if self.has(Operation::UNIQUE) {
+            options.dedup_window_ms = if self.key_expires { WINDOW_MS } else { FOREVER };
+        }
+        if let Call::Resumed(age_ms) = self.call {
+            (options.resumed, options.key_age_ms) = (true, age_ms);
+        }
+        options
     }
 
     fn has(self, part: Operation) -> bool {
@@ -83,7 +109,7 @@ impl Declared {
     }
 
     fn has_option(self, option: fn(Operation) -> Operation) -> bool {
-        self.has(option(Operation::WRITE))
+        self.has(option(Operation::from_bits(0)))
     }
 }
 
@@ -95,6 +121,13 @@ struct World {
     in_transit: u8,
     /// Another client holds the unique key.
     key_is_taken: bool,
+    /// The clock has advanced to [`HALF_A_WINDOW_LATER`].
+    is_late: bool,
+    /// When the window of the oldest copy that may exist is half over. A copy is assumed to arrive
+    /// within the other half.
+    half_window_ends_at: Option<u32>,
+    /// A copy was sent after that time, so the server may no longer know the key.
+    key_is_forgotten: bool,
     /// The latest call asked to be continued, so its copy is neither sent nor withdrawn.
     call_is_open: bool,
     /// The property that another attempt would violate.
@@ -105,6 +138,25 @@ struct World {
     is_unclear: bool,
     /// A rejection that the key can cause has not been followed by an answer from `verify`.
     awaits_answer: bool,
+}
+
+impl World {
+    fn now(self) -> u32 {
+        if self.is_late {
+            HALF_A_WINDOW_LATER
+        } else {
+            AFTER_ANY_PAUSE
+        }
+    }
+
+    /// Starts the window of an expiring key, or notes that a new attempt starts too late for it.
+    fn sending_key(mut self) -> World {
+        if self.stored == 0 && self.in_transit == 0 {
+            self.half_window_ends_at = Some(self.now() + WINDOW_MS / 2);
+        }
+        self.key_is_forgotten |= self.half_window_ends_at <= Some(self.now());
+        self
+    }
 }
 
 /// What a result says about the copy that was just sent.
@@ -138,6 +190,13 @@ struct Model<'a> {
 }
 
 impl Model<'_> {
+    /// Returns whether the request may be sent after this loss.
+    fn survives(&self, lost: Lost) -> bool {
+        self.declared.has_option(Operation::new_session)
+            || !lost.includes(Lost::SESSION)
+            || lost == Lost::SESSION && self.declared.has(Operation::READ)
+    }
+
     /// Returns the world after a copy arrives, or `None` if the server rejects it.
     fn deliver(&self, world: World) -> Option<World> {
         let declared = self.declared;
@@ -147,7 +206,7 @@ impl Model<'_> {
             0
         } else if declared.has(Operation::IDEMPOTENT) {
             1
-        } else if has_key && (world.stored > 0 || world.key_is_taken) {
+        } else if has_key && (world.stored > 0 && !world.key_is_forgotten || world.key_is_taken) {
             return None;
         } else {
             world.stored + 1
@@ -172,7 +231,7 @@ impl Model<'_> {
         };
         let fate = match (verdict.advice(), verdict.effect()) {
             (Advice::CONTINUE, _) if is_known => Fate::Open,
-            _ if failure.unsent => Fate::Unsent,
+            _ if failure.unsent || facts == Facts::NOT_SENT && !has_steps => Fate::Unsent,
             (Advice::NONE, Effect::APPLIED) if is_known => Fate::Accepted,
             _ if is_uncommitted => rejected,
             _ if verdict.given(facts).effect() == Effect::NOT_APPLIED && !has_steps => rejected,
@@ -182,9 +241,7 @@ impl Model<'_> {
         let rolled_back = verdict.lost() == Lost::TRANSACTION && verdict.kind() != Kind::BUSY;
         let forbidden = if verdict.is_unlisted() {
             Some(SENT_AFTER_UNLISTED)
-        } else if verdict.lost().includes(Lost::SESSION)
-            && !declared.has_option(Operation::new_session)
-        {
+        } else if !self.survives(verdict.lost()) {
             Some(SENT_WITHOUT_SESSION)
         } else if rolled_back && !is_transaction {
             Some(SENT_OUTSIDE_TRANSACTION)
@@ -269,8 +326,7 @@ impl Model<'_> {
             (Err(Verdict::from_kind(Kind::SESSION_EXPIRED)), true),
         ];
         for (answer, _) in answers.into_iter().filter(|(_, is_true)| *is_true) {
-            let loses_session = answer.is_err_and(|verdict| verdict.lost().includes(Lost::SESSION))
-                && !self.declared.has_option(Operation::new_session);
+            let loses_session = answer.is_err_and(|verdict| !self.survives(verdict.lost()));
             let is_conclusive = answer.is_ok_and(|answer| answer != Verification::NotFound);
             let forbidden = loses_session.then_some(SENT_WITHOUT_SESSION);
             let world = World {
@@ -286,7 +342,7 @@ impl Model<'_> {
         let (mut request, mut step) = (request, Step::Verify);
         while step == Step::Verify {
             let answered = self.engine.verified(request, Ok(Verification::NotFound));
-            (request, step) = self.engine.poll(answered, AFTER_ANY_PAUSE);
+            (request, step) = self.engine.poll(answered, world.now());
             if step == Step::Send {
                 request = answered;
             }
@@ -303,7 +359,7 @@ impl Model<'_> {
     }
 
     fn finish(&mut self, request: State, outcome: Outcome, world: World) {
-        let is_read = self.declared.has(Operation::READ);
+        let is_read = self.declared.has(Operation::READ) && self.declared.operation.is_valid();
         // Every copy that is still on its way may arrive after the loop has ended.
         let copies = world.in_transit + u8::from(world.call_is_open);
         let at_most = (0..copies)
@@ -311,8 +367,11 @@ impl Model<'_> {
             .stored;
         self.violations
             .extend((at_most > 1).then_some(STORED_TWICE));
-        let was_cancelled = request.stop_reason() == Some(StopReason::Cancelled);
-        let skipped_verify = self.declared.can_verify && !world.was_verified && !was_cancelled;
+        let never_verifies = matches!(
+            request.stop_reason(),
+            Some(StopReason::Cancelled | StopReason::InvalidOptions)
+        );
+        let skipped_verify = self.declared.can_verify && !world.was_verified && !never_verifies;
         let may_doubt = world.is_unclear || world.awaits_answer || world.call_is_open;
         // Without `resent`, a call learns of an earlier one only from a rejection and a fresh read.
         let knows_all_copies = self.declared.call != Call::Repeated;
@@ -353,7 +412,11 @@ impl Model<'_> {
                 },
             ));
         }
-        let (polled, step) = self.engine.poll(request, AFTER_ANY_PAUSE);
+        if self.declared.key_expires && !world.is_late {
+            let is_late = true;
+            next.push((request, World { is_late, ..world }));
+        }
+        let (polled, step) = self.engine.poll(request, world.now());
         next.push((self.engine.cancel(request), world));
         if request.attempts() > 0 {
             match self.engine.poll(request, TIMEOUT_MS) {
@@ -373,6 +436,11 @@ impl Model<'_> {
                     call_is_open: world.call_is_open && !abandons,
                     ..world
                 };
+                let world = if self.declared.key_expires && !world.call_is_open {
+                    world.sending_key()
+                } else {
+                    world
+                };
                 let in_flight = World {
                     call_is_open: true,
                     ..world
@@ -387,7 +455,7 @@ impl Model<'_> {
             _ => panic!("it is running and every pause has passed: {request:?}"),
         }
         next.retain(
-            |&(request, world)| match self.engine.poll(request, AFTER_ANY_PAUSE) {
+            |&(request, world)| match self.engine.poll(request, world.now()) {
                 (request, Step::Finished(outcome)) => {
                     self.finish(request, outcome, world);
                     false
@@ -412,7 +480,7 @@ fn failures<'a>(operation: Operation, verdicts: &[Verdict], empty: &'a Budget) -
     };
     let mut all = Vec::new();
     for failure in verdicts.iter().copied().map(failure) {
-        all.extend([report(failure), report(failure.unsent())]);
+        all.extend([report(failure), report(unsent(failure))]);
         if operation == operation.transaction() {
             all.push(with(failure, Facts::BEFORE_COMMIT));
         }
@@ -430,6 +498,7 @@ fn failures<'a>(operation: Operation, verdicts: &[Verdict], empty: &'a Budget) -
                 ..report(failure)
             },
             report(failure.retry_after(NEVER)),
+            with(failure, Facts::NOT_SENT),
             with(failure, Facts::BEFORE_COMMIT),
             with(failure, Facts::BEFORE_COMMIT | Facts::SEVERAL_STEPS),
         ]);
@@ -453,29 +522,28 @@ pub(super) fn check(
         let mut model = Model {
             engine,
             declared,
-            failures: failures(declared.operation, &verdicts, &empty),
+            failures: Vec::new(),
             attempts: HashMap::default(),
             groups: HashSet::default(),
             explored: HashSet::default(),
             violations: BTreeSet::new(),
             outcomes: HashSet::default(),
         };
-        let mut options = Options::new(TIMEOUT_MS, declared.operation);
-        (options.can_verify, options.max_pause_ms) = (declared.can_verify, 1);
-        let is_resumed = declared.call == Call::Resumed;
-        if is_resumed {
-            options.facts = Facts::RESENT;
-        }
+        let options = declared.options();
         let request = engine.start(&options);
-        if request.stop_reason().is_some() {
-            continue; // the options were refused
-        }
         // An earlier call's copy can arrive or be dropped at any time, including at once.
         let world = World {
             in_transit: u8::from(declared.call != Call::First),
-            is_unclear: is_resumed,
+            is_unclear: options.resumed,
+            half_window_ends_at: Some(WINDOW_MS / 2 - options.key_age_ms),
             ..World::default()
         };
+        if let (request, Step::Finished(outcome)) = engine.poll(request, world.now()) {
+            model.finish(request, outcome, world); // the options or the key's age were refused
+            violations.append(&mut model.violations);
+            continue;
+        }
+        model.failures = failures(declared.operation, &verdicts, &empty);
         let start = (request, world);
         let (mut seen, mut pending) = (HashSet::from_iter([start]), vec![start]);
         while let Some((request, world)) = pending.pop() {

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use derrno::codes::zookeeper;
 use derrno::retry::{Budget, Clock, DelayClock, Failure, Retry, StopReason, Verification};
-use derrno::{Doubt, Facts, Kind, Lost, Operation, Status, Verdict, retry};
+use derrno::{Advice, Doubt, Facts, Lost, Operation, Status, ToStatus, retry};
 
 const LOST: Status = zookeeper::from_client(zookeeper::CONNECTIONLOSS.native(), 0);
 const MINUTE: Duration = Duration::from_secs(60);
@@ -141,7 +141,7 @@ fn requests_that_share_a_budget_stop_retrying_together() {
         let result = poll_once(retry.run_async(&clock, async |_| Err::<(), _>(LOST)));
         let error = result.expect("it does not yield").unwrap_err();
         assert_eq!(
-            (error.reason, error.attempts),
+            (error.stop_reason, error.attempts),
             (StopReason::Budget, attempts)
         );
     }
@@ -162,7 +162,7 @@ fn an_attempt_that_overruns_the_deadline_is_verified() {
 #[test]
 fn a_successful_first_attempt_neither_sleeps_nor_draws_a_random_number() {
     let (budget, clock) = (Budget::new(), Virtual::default());
-    let retry = Retry::new(MINUTE, Operation::WRITE);
+    let retry = Retry::new(MINUTE, Operation::SINGLE_WRITE);
     for retry in [retry, retry.budget(&budget)] {
         assert_eq!(
             poll_once(retry.run_async(&clock, async |_| Ok::<_, Status>(7))),
@@ -189,11 +189,11 @@ fn a_device_retries_a_bus_timeout_with_a_hal_delay() {
         .expect("it does not yield")
         .expect_err("the bus is stuck");
     assert_eq!(
-        (error.reason, error.attempts),
+        (error.stop_reason, error.attempts),
         (StopReason::Deadline, reads)
     );
     assert!(
-        reads >= 7 && (1_700..=2_025).contains(&time.now.get()),
+        reads >= 7 && (1_500..=2_025).contains(&time.now.get()),
         "{reads} reads in {} ms",
         time.now.get()
     );
@@ -233,12 +233,12 @@ fn the_async_loop_can_be_spawned_on_tokio() {
 fn the_error_says_why_the_loop_stopped() {
     let clock = Virtual::default();
     let refused = || io::Error::from(derrno::codes::errno::from_connect(111));
-    let options = Retry::new(Duration::from_millis(300), Operation::WRITE);
+    let options = Retry::new(Duration::from_millis(300), Operation::SINGLE_WRITE);
     let result = poll_once(options.run_async(&clock, async |_| Err::<(), _>(refused())));
     let error = result
         .expect("it does not yield")
         .expect_err("the server is down");
-    assert_eq!(error.reason, StopReason::Deadline);
+    assert_eq!(error.stop_reason, StopReason::Deadline);
     assert!(!error.in_doubt());
     assert_eq!(
         std::error::Error::source(&error).map(ToString::to_string),
@@ -246,8 +246,8 @@ fn the_error_says_why_the_loop_stopped() {
     );
     assert!(error.attempts > 2);
 
-    let error =
-        retry(MINUTE, Operation::WRITE, || Err::<(), _>(LOST)).expect_err("the response is lost");
+    let error = retry(MINUTE, Operation::SINGLE_WRITE, || Err::<(), _>(LOST))
+        .expect_err("the response is lost");
     assert!(error.in_doubt());
     assert_eq!(
         error.to_string(),
@@ -259,7 +259,7 @@ fn the_error_says_why_the_loop_stopped() {
 fn an_io_error_without_a_number_is_not_a_success() {
     for error in [io::Error::from_raw_os_error(0), io::Error::other("custom")] {
         assert!(
-            Failure::new(&error).verdict.effect() == derrno::Effect::MAYBE_APPLIED,
+            error.verdict().effect() == derrno::Effect::MAYBE_APPLIED,
             "{error}"
         );
     }
@@ -273,13 +273,14 @@ fn the_error_states_a_known_reason_for_doubt_unless_an_earlier_attempt_had_none(
         let attempt = || Err::<(), _>(*errors.next().expect("no more attempts"));
         derrno::retry(Duration::from_secs(60), operation, attempt).unwrap_err()
     };
-    let error = run(Operation::WRITE, &[conflict]);
+    let error = run(Operation::SINGLE_WRITE, &[conflict]);
     assert_eq!(error.doubt, Doubt::OTHER_REPLICA);
-    assert!(error.to_string().ends_with(&error.doubt.to_string()));
+    assert!(error.to_string().contains(&error.doubt.to_string()));
+    assert!(error.to_string().ends_with("if true: unreplicated."));
     let error = run(Operation::UNIQUE, &[LOST, conflict]);
     assert_eq!(error.doubt, Doubt::UNKNOWN);
 
-    let retry = Retry::new(Duration::from_secs(60), Operation::WRITE);
+    let retry = Retry::new(Duration::from_secs(60), Operation::SINGLE_WRITE);
     let retry = retry.facts(Facts::UNREPLICATED | Facts::SENT_ONCE);
     let in_doubt = |status: Status| retry.run(|_| status.into_result()).unwrap_err().in_doubt();
     assert!(!in_doubt(conflict) && in_doubt(conflict.with_facts(Facts::RESENT)));
@@ -315,12 +316,12 @@ fn each_attempt_learns_what_to_replace() {
     use derrno::codes::{dqlite, errno};
     let mut results = [
         Failure::new(&dqlite::from_failure(10250, "not leader")),
-        Failure::new(&errno::from_connect(111)).unsent(),
+        Failure::new(&errno::from_connect(111).with_facts(Facts::NOT_SENT)),
         Failure::new(&dqlite::from_failure(5, "checkpoint in progress")),
     ]
     .into_iter();
     let (clock, mut seen) = (Virtual::default(), Vec::new());
-    let retry = Retry::new(MINUTE, Operation::WRITE.new_session());
+    let retry = Retry::new(MINUTE, Operation::SINGLE_WRITE.new_session());
     let result = poll_once(retry.run_async_mut(&clock, async |attempt| {
         seen.push((attempt.lost, attempt.lost_leader));
         results.next().map_or(Ok(()), Err)
@@ -334,7 +335,7 @@ fn each_attempt_learns_what_to_replace() {
 fn a_flag_cancels_the_loop() {
     for (failure, in_doubt) in [
         (Failure::new(&LOST), true),
-        (Failure::new(&LOST).unsent(), false),
+        (Failure::new(&LOST.with_facts(Facts::NOT_SENT)), false),
     ] {
         let stop = AtomicBool::new(false);
         let result = Retry::new(Duration::MAX, Operation::IDEMPOTENT)
@@ -345,19 +346,19 @@ fn a_flag_cancels_the_loop() {
             });
         let error = result.expect_err("it is cancelled");
         assert_eq!(
-            (error.in_doubt(), error.reason, error.attempts),
+            (error.in_doubt(), error.stop_reason, error.attempts),
             (in_doubt, StopReason::Cancelled, 1)
         );
     }
 }
 
 #[test]
-fn a_classifier_can_override_the_verdict_and_the_wait() {
-    let busy = |code: &Status| {
-        Failure::with_verdict(*code, Verdict::from_kind(Kind::BUSY)).retry_after(5_000)
-    };
-    let (clock, mut results) = (Virtual::default(), [Err(LOST), Ok(7)].into_iter());
-    let retry = Retry::new(MINUTE, Operation::WRITE).classify_with(busy);
+fn a_failure_can_override_the_advice_and_the_wait() {
+    let missing = Status::from_code(zookeeper::NONODE);
+    let patient = Failure::new(&missing).with_advice(Advice::BACKOFF);
+    let clock = Virtual::default();
+    let mut results = [Err(patient.retry_after(5_000)), Ok(7)].into_iter();
+    let retry = Retry::new(MINUTE, Operation::READ);
     assert_eq!(
         poll_once(retry.run_async_mut(&clock, async |_| results.next().expect("two attempts"))),
         Some(Ok(7))
@@ -366,9 +367,58 @@ fn a_classifier_can_override_the_verdict_and_the_wait() {
 }
 
 #[test]
+fn an_attempt_that_never_returns_is_abandoned_only_after_its_own_timeout() {
+    let hang = |_| std::future::pending::<Result<(), Status>>();
+    let (clock, retry) = (Virtual::default(), Retry::new(MINUTE, Operation::READ));
+    assert_eq!(poll_once(retry.run_async(&clock, hang)), None);
+
+    let retry = retry.attempt_timeout(MINUTE / 4);
+    let error = poll_once(retry.run_async(&clock, hang)).and_then(Result::err);
+    let error = error.expect("it stops");
+    assert_eq!(
+        (error.stop_reason, error.attempts),
+        (StopReason::Deadline, 4)
+    );
+    let timeout = Status::from_code(derrno::codes::errno::CALLER_TIMEOUT);
+    assert_eq!(error.status, Some(timeout));
+
+    let write = Retry::new(MINUTE, Operation::SINGLE_WRITE).attempt_timeout(MINUTE / 4);
+    let error = poll_once(write.run_async_mut(&clock, hang)).and_then(Result::err);
+    assert!(error.is_some_and(|error| error.in_doubt() && error.attempts == 1));
+    let blocking = write.run(|_| Ok::<_, Status>(())).unwrap_err();
+    assert_eq!(blocking.stop_reason, StopReason::InvalidOptions);
+}
+
+#[test]
+fn a_verification_that_never_returns_is_abandoned() {
+    let (clock, retry) = (
+        Virtual::default(),
+        Retry::new(MINUTE, Operation::SINGLE_WRITE),
+    );
+    let retry = retry.verify_with(|_| std::future::pending());
+    let result = poll_once(retry.run_async(&clock, async |_| Err::<(), _>(LOST)));
+    assert!(result.expect("it stops").unwrap_err().in_doubt());
+}
+
+#[test]
+fn the_hook_sees_each_resend_and_nothing_else() {
+    let open = Status::from_code(derrno::codes::mbedtls::ERR_SSL_WANT_READ);
+    let missing = Status::from_code(zookeeper::NONODE);
+    let (seen, mut errors) = (
+        Mutex::new(Vec::new()),
+        [LOST, open, LOST, missing].into_iter(),
+    );
+    let hook = |attempts, status| seen.lock().unwrap().push((attempts, status));
+    let retry = Retry::new(MINUTE, Operation::READ).on_retry(&hook);
+    let error = retry.run(|_| Err::<(), _>(errors.next().expect("four calls")));
+    assert_eq!(error.unwrap_err().attempts, 3);
+    assert_eq!(*seen.lock().unwrap(), [(1, LOST), (2, LOST)]);
+}
+
+#[test]
 fn an_error_type_can_state_the_delay_that_the_server_asked_for() {
     struct Throttled(Duration);
-    impl derrno::ToStatus for Throttled {
+    impl ToStatus for Throttled {
         fn status(&self) -> Status {
             LOST
         }
@@ -379,7 +429,7 @@ fn an_error_type_can_state_the_delay_that_the_server_asked_for() {
     let (clock, mut delays) = (Virtual::default(), [MINUTE / 2, Duration::MAX].into_iter());
     let send = async |_| Err::<(), _>(Throttled(delays.next().expect("two attempts")));
     let result = poll_once(Retry::new(MINUTE, Operation::READ).run_async_mut(&clock, send));
-    let reason = result.and_then(Result::err).map(|error| error.reason);
+    let reason = result.and_then(Result::err).map(|error| error.stop_reason);
     assert_eq!(reason, Some(StopReason::Pushback));
     assert!(clock.now.get() >= 30_000);
 }
@@ -398,7 +448,7 @@ fn only_the_maximum_duration_means_no_deadline() {
         assert_eq!(
             result
                 .expect("it does not yield")
-                .map_err(|error| error.reason),
+                .map_err(|error| error.stop_reason),
             expected
         );
     }

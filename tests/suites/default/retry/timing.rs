@@ -100,13 +100,13 @@ fn pauses_are_uniform_below_a_limit_that_doubles_up_to_the_cap() {
 }
 
 #[test]
-fn the_last_attempt_starts_just_before_the_deadline() {
+fn the_deadline_only_drops_attempts_and_never_moves_one() {
     for (seed, kind) in cases() {
+        let unlimited = Client::new(seed).starts(&within(60_000), kind, 0);
         for timeout_ms in [20, 500, 30_000] {
+            let before = unlimited.partition_point(|start| *start < timeout_ms);
             let starts = Client::new(seed).starts(&within(timeout_ms), kind, 0);
-            let late = starts.iter().filter(|start| **start + 20 >= timeout_ms);
-            assert!((1..=6).contains(&late.count()), "{kind:?}: {starts:?}");
-            assert!(starts.len() > 1);
+            assert_eq!(starts, unlimited[..before], "{kind:?}");
         }
     }
 }

@@ -128,9 +128,9 @@ impl Peer {
     /// Sends the operation for the next write, or tells the board to exit.
     fn next(&mut self) {
         let operations = [
-            (Operation::WRITE, true),
+            (Operation::SINGLE_WRITE, true),
             (Operation::UNIQUE, true),
-            (Operation::WRITE, false),
+            (Operation::SINGLE_WRITE, false),
         ];
         let (operation, verify) = operations[self.count.writes as usize % operations.len()];
         self.operation = operation;
@@ -185,7 +185,7 @@ fn board_writes_once_over_a_lossy_link() {
                 from_board: board.stdout.take().expect("piped"),
                 random: Random(11),
                 now: u32::MAX / 2 - 100_000, // the clock crosses 2^31 during the test
-                operation: Operation::WRITE,
+                operation: Operation::SINGLE_WRITE,
                 effects: 0,
                 late: Vec::new(),
                 late_response: None,

@@ -14,6 +14,9 @@ use derrno_codes::{Client, Definition, definitions};
 const MAX_SPAN: usize = 15_000;
 /// Longer than any history takes.
 const TIMEOUT_MS: u32 = 3_600_000;
+// The flags of a history.
+const VERIFY: u8 = 1;
+const RESUMED: u8 = 2;
 
 pub(super) fn write(to: &mut impl Write) -> io::Result<()> {
     let mut out = String::new();
@@ -23,7 +26,7 @@ pub(super) fn write(to: &mut impl Write) -> io::Result<()> {
     }
     errnos(&mut out);
     let verdicts = distinct_verdicts();
-    for operation in (0..128).map(Operation::from_bits) {
+    for operation in (0..=0xff).map(Operation::from_bits) {
         for verdict in verdicts.iter().filter(|_| operation.is_valid()) {
             let (bits, answer) = (verdict.bits(), verdict.may_retry(operation));
             out += &format!("may_retry\t{bits} {}\t\t{answer}\n", operation.bits());
@@ -34,10 +37,13 @@ pub(super) fn write(to: &mut impl Write) -> io::Result<()> {
             let given = verdict.given(Facts::from_bits(facts)).bits();
             out += &format!("facts\t{} {facts}\t\t{given}\n", verdict.bits());
         }
-        for (operation, can_verify) in (0..128).flat_map(|bits| [(bits, false), (bits, true)]) {
-            let mut options = Options::new(TIMEOUT_MS, Operation::from_bits(operation));
-            (options.facts, options.can_verify) = (Facts::from_bits(facts), can_verify);
-            if operation & Operation::UNIQUE.bits() != 0 {
+        let operations = (0..=0xff).map(Operation::from_bits);
+        let operations = operations.filter(|operation| operation.is_valid() || facts == 0);
+        for (operation, flags) in operations.flat_map(|one| (0..4).map(move |flags| (one, flags))) {
+            let mut options = Options::new(TIMEOUT_MS, operation);
+            options.facts = Facts::from_bits(facts);
+            (options.can_verify, options.resumed) = (flags & VERIFY != 0, flags & RESUMED != 0);
+            if operation.bits() & Operation::UNIQUE.bits() != 0 {
                 options.dedup_window_ms = FOREVER;
             }
             // Facts only change verdicts, so with facts it is enough to compare the validity.
@@ -188,7 +194,7 @@ fn start(request: &mut Request, now: &mut u32) -> Step {
     }
 }
 
-/// Describes the next step and the doubt after these events.
+/// Describes the next step, the doubt and the missing facts after these events.
 fn state(options: &Options, events: &[i64]) -> String {
     let (mut request, mut now) = (Request::new(options, 0), 0);
     for &event in events {
@@ -211,7 +217,12 @@ fn state(options: &Options, events: &[i64]) -> String {
             _ => request.report_failure(&failure, None, now, 0),
         }
     }
-    let (doubt, attempts) = (request.doubt().bits(), request.attempts());
+    let doubt = format!(
+        "{} {}",
+        request.doubt().bits(),
+        request.missing_facts().bits()
+    );
+    let attempts = request.attempts();
     match (start(&mut request, &mut now), request.stop_reason()) {
         (_, Some(reason)) => format!("{} {doubt}", reason.name()),
         (Step::Finished(Outcome::Done), _) => "done".to_owned(),
@@ -235,7 +246,7 @@ fn histories(options: &Options, verdicts: &[Verdict], out: &mut String) {
     let mut put = |events: &[i64], state: &str| {
         *out += &format!(
             "history\t{operation} {facts} {}",
-            u8::from(options.can_verify)
+            u8::from(options.can_verify) * VERIFY + u8::from(options.resumed) * RESUMED
         );
         out.extend(events.iter().map(|event| format!(" {event}")));
         *out += &format!("\t\t{state}\n");
@@ -247,6 +258,7 @@ fn histories(options: &Options, verdicts: &[Verdict], out: &mut String) {
         let facts = [Facts::NONE, Facts::SEVERAL_STEPS, Facts::RESENT];
         let facts = facts.map(|more| i64::from((Facts::BEFORE_COMMIT | more).bits()));
         failures.extend(facts.map(|facts| bits(timeout) | facts << FACTS_SHIFT));
+        failures.push(bits(timeout) | i64::from(Facts::NOT_SENT.bits()) << FACTS_SHIFT);
     }
     let mut answers = vec![
         bits(Verdict::from_kind(Kind::NOT_FOUND)),

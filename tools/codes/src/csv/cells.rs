@@ -31,7 +31,7 @@ const DERIVED: [(&str, Derive); 7] = [
     }),
     ("verdict", |_, row| row.verdict.bits().to_string()),
     ("may_retry", |_, row| {
-        row.verdict.may_retry(Operation::WRITE).to_string()
+        row.verdict.may_retry(Operation::SINGLE_WRITE).to_string()
     }),
     ("may_retry_idempotent", |_, row| {
         row.verdict.may_retry(Operation::IDEMPOTENT).to_string()

@@ -109,7 +109,7 @@ fn permits_retry(row: &RowDecl) -> bool {
         Facts::SENT_ONCE | Facts::SINGLE_STEP | Facts::UNREPLICATED | Facts::BEFORE_COMMIT;
     let verdict = row.verdict.given(every_reason);
     verdict.effect() == Effect::NOT_APPLIED
-        && verdict.may_retry(Operation::WRITE.transaction().new_session())
+        && verdict.may_retry(Operation::SINGLE_WRITE.transaction().new_session())
 }
 
 fn raisers<'a>(class: &'a RowDecl, domains: &'a [Definition]) -> impl Iterator<Item = &'a RowDecl> {

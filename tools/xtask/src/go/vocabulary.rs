@@ -6,9 +6,6 @@ use derrno_codes::Definition;
 use super::camel;
 use crate::source::read;
 
-/// `Operation::WRITE` is zero, but in Go it needs a bit so that `OpRead | OpWrite` can be rejected.
-const WRITE_BIT: u8 = 0x80;
-
 /// The longest line of a constant's comment, without the indentation and the slashes.
 const COMMENT_WIDTH: usize = 92;
 
@@ -117,10 +114,7 @@ pub(super) fn public(domains: &[&Definition]) -> String {
         "flags",
         &values("doubt", "flags! { Facts", facts),
     );
-    let operations = Operation::NAMES.iter().map(|&(x, name)| match x {
-        Operation::WRITE => (WRITE_BIT.into(), name),
-        _ => (x.bits().into(), name),
-    });
+    let operations = Operation::NAMES.iter().map(|&(x, name)| (x.bits(), name));
     let operations = values("retry/operation", "impl Operation", operations);
     text += &named("Operation", "Op", "flags", &operations);
     text + &named("Domain", "Domain", "enum", &domain_values(domains))

@@ -7,5 +7,5 @@ use derrno::codes::dqlite;
 derrno_firmware::measured!(|number| {
     let text: &[u8] = opaque(b"");
     let status = dqlite::from_client(opaque(number), opaque(0), opaque(Some(text)));
-    status.verdict().may_retry(Operation::WRITE).into()
+    status.verdict().may_retry(Operation::SINGLE_WRITE).into()
 });

@@ -7,5 +7,5 @@ use derrno::codes::fauna;
 derrno_firmware::measured!(|number| {
     let text: &[u8] = opaque(b"");
     let status = fauna::from_error(text, number as u16);
-    status.verdict().may_retry(Operation::WRITE).into()
+    status.verdict().may_retry(Operation::SINGLE_WRITE).into()
 });

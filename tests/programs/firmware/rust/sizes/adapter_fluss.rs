@@ -7,5 +7,5 @@ use derrno::codes::fluss;
 derrno_firmware::measured!(|number| {
     let text: &[u8] = opaque(b"");
     let status = fluss::from_client(number, text);
-    status.verdict().may_retry(Operation::WRITE).into()
+    status.verdict().may_retry(Operation::SINGLE_WRITE).into()
 });

@@ -7,5 +7,5 @@ use derrno::codes::nats;
 derrno_firmware::measured!(|number| {
     let text: &[u8] = opaque(b"");
     let status = nats::from_client(number, opaque(0), text);
-    status.verdict().may_retry(Operation::WRITE).into()
+    status.verdict().may_retry(Operation::SINGLE_WRITE).into()
 });

@@ -6,5 +6,5 @@ use derrno::Operation;
 use derrno::codes::zookeeper;
 derrno_firmware::measured!(|number| {
     let status = zookeeper::from_client(number, opaque(0));
-    status.verdict().may_retry(Operation::WRITE).into()
+    status.verdict().may_retry(Operation::SINGLE_WRITE).into()
 });

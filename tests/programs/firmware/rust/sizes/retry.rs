@@ -38,7 +38,7 @@ derrno_firmware::measured!(|native| {
     // Prevent the optimizer from seeing the arguments or the state kept between calls.
     let any = || black_box(native as u32);
     let budget = Budget::new();
-    let mut request = new(black_box(&Options::new(0, Operation::WRITE)), any());
+    let mut request = new(black_box(&Options::new(0, Operation::SINGLE_WRITE)), any());
     black_box(&mut request);
     black_box(poll(&mut request, any()));
     let failure = derrno_firmware::failure(Verdict::OK);

@@ -6,8 +6,6 @@ use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Operation, Origin, Severi
 
 /// Moves the facts above the operations, so that one cannot be mistaken for the other.
 const FACT_SHIFT: u32 = 8;
-/// `Operation::WRITE` is zero, but in C it needs a bit so that `READ | WRITE` can be rejected.
-const WRITE_BIT: u8 = 0x80;
 
 /// Returns the constants for each field of a verdict, and the operations and facts that describe a
 /// request.
@@ -46,11 +44,14 @@ pub fn vocabulary() -> String {
         Lost::ALL
     );
 
-    text += "\n// Operations: what a second copy of a request would do. Zero means a write.\n\
-             // Pick one of the first five, and add any of the last three with |.\n";
+    text += "\n// Operations: what an attempt does. There is no default. Pick one of the first six, and add\n\
+             // any of the last three with |.\n\
+             //\n\
+             // An attempt is a single write if it makes one write, builds it inside the attempt, and waits\n\
+             // for its acknowledgment, and that write is the last thing that can fail.\n";
     for &(operation, name) in Operation::NAMES {
         let meaning = match name {
-            "write" => "a second copy would be applied again",
+            "single_write" => "a second copy would be applied again",
             "read" => "the request changes nothing",
             "idempotent" => "a second copy is harmless, even after later writes",
             "unique" => "the server rejects or drops a second copy, because of a key or ID",
@@ -60,10 +61,7 @@ pub fn vocabulary() -> String {
             "new_session" => "the request may continue in a new session",
             _ => "see docs/RETRY.md",
         };
-        let bit = match operation {
-            Operation::WRITE => WRITE_BIT,
-            _ => operation.bits(),
-        };
+        let bit = operation.bits();
         let name = name.to_ascii_uppercase();
         let _ = writeln!(text, "#define DERRNO_OP_{name} {bit:#04x} // {meaning}");
     }

@@ -12,7 +12,7 @@ enum StopReason {
     MISUSE("the retry API was misused"),
     CONFLICT("only a whole transaction, or a request that rereads, can be retried"),
     INVALID_OPTIONS("the retry options are invalid or contradict each other"),
-    DEDUP_WINDOW("the timeout exceeds half of the deduplication window"),
+    DEDUP_WINDOW("the server may have forgotten the key"),
     BUDGET("the retry budget is exhausted");
 
     final String message;

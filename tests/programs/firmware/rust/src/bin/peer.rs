@@ -49,7 +49,7 @@ impl Peer {
 /// The low byte of `options` holds the operation, and bit 8 enables verification.
 fn write(peer: &mut Peer, options: u32) -> (Outcome, u32) {
     let can_verify = options & 0x100 != 0;
-    let mut options = Options::new(TIMEOUT, Operation::from_bits(options as u8));
+    let mut options = Options::new(TIMEOUT, Operation::from_bits(options as u16 & 0xff));
     options.can_verify = can_verify;
     let mut request = Request::new(&options, peer.now);
     loop {
