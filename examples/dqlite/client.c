@@ -10,7 +10,8 @@
 #include <sys/time.h>
 #include <unistd.h>
 
-enum { LEADER = 0, OPEN = 3, EXEC_SQL = 8, QUERY_SQL = 9, ADD = 12, ASSIGN = 13 }; // request types
+// Request types.
+enum { LEADER = 0, OPEN = 3, PREPARE, FINALIZE = 7, EXEC_SQL, QUERY_SQL, ADD = 12, ASSIGN };
 enum { FAILURE = 0 }; // response type
 enum { CONNECT_TIMEOUT_MS = 200, REQUEST_TIMEOUT_MS = 1000 };
 
@@ -105,6 +106,13 @@ int client_connect(struct client *client) {
         }
     }
     return CLIENT_ERROR;
+}
+
+int client_prepare(struct client *client, const char *sql) {
+    const int rv = request(client, PREPARE, 0, sql, 1, 1 + words_of(sql));
+    uint64_t statement; // the IDs of the database and the statement
+    memcpy(&statement, client->response, 8);
+    return rv == CLIENT_OK ? request(client, FINALIZE, statement, "", 0, 1) : rv;
 }
 
 int client_exec(struct client *client, const char *sql) {

@@ -25,6 +25,7 @@ void client_close(struct client *client);
 
 // If no response arrives, these functions close the connection, so that a late response is never
 // mistaken for the response to the next request. After a FAILURE response, it stays open.
+int client_prepare(struct client *client, const char *sql); // only checks that the SQL compiles
 int client_exec(struct client *client, const char *sql);
 int client_query(struct client *client, const char *sql,
                  int64_t *result); // for queries that return a single integer
