@@ -80,7 +80,7 @@ fn variants(domain: Domain) -> String {
         let wordings = by_number.entry(number).or_default();
         wordings.push((parts(wording), row.verdict.bits()));
     }
-    let (mut messages, mut numbers, mut contexts) = (String::new(), String::new(), String::new());
+    let (mut messages, mut examples, mut contexts) = (String::new(), String::new(), String::new());
     for (number, mut wordings) in by_number {
         // The compiler selects among exact texts by their length, so they come first. Of the
         // others, the most specific one must win.
@@ -95,7 +95,7 @@ fn variants(domain: Domain) -> String {
         });
         let arms = String::from_iter(arms);
         messages += &format!("{number} => match text {{ {arms} _ => None }},\n");
-        numbers += &format!("{number} => true,");
+        examples += &format!("{number} => {:?},", wordings[0].0.join("x"));
     }
     for row in domain.rows.iter().filter(|row| row.context != 0) {
         let (key, verdict) = ((row.native, row.context), row.verdict.bits());
@@ -103,8 +103,7 @@ fn variants(domain: Domain) -> String {
     }
     format!(
         "use crate::full_verdict::has_parts;
-        #[inline(always)]
-        pub(crate) fn has_messages(number: i32) -> bool {{ match number {{ {numbers} _ => false }} }}
+        pub(crate) fn a_message(number: i32) -> &'static str {{ match number {{ {examples} _ => \"\" }} }}
         #[inline(always)]
         pub(crate) fn by_message(number: i32, text: &str) -> Option<u32> {{
             match number {{ {messages} _ => None }}

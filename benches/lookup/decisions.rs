@@ -9,7 +9,7 @@ use derrno::{Code, Domain, Operation, Row, Verdict};
 use crate::measure::{Bench, CALLS, Case, Group, Implementation, Lookup, Mode, lookup};
 use crate::mix::Mix;
 use crate::tables::rows;
-use crate::{full_verdict, one_question};
+use crate::{full_verdict, generated, one_question};
 
 pub(crate) const FULL_VERDICT: &str = "full verdict";
 pub(crate) const ONE_QUESTION: &str = "one question";
@@ -86,12 +86,19 @@ pub(crate) fn run(bench: &mut Bench) {
 fn dqlite(bench: &mut Bench) {
     let own = failures(Domain::DQLITE).chain(failures(Domain::SQLITE));
     // dqlite's C client cannot tell a failure with the number 0 from a broken connection.
-    let own = own.filter(|row| row.native() != 0);
+    let own = own.filter(|row| row.native() != 0).map(from_row);
+    // SQLite's rows have no text, without which their numbers would be taken for column counts.
+    let own = own.map(|mut error| {
+        if error.text.is_empty() {
+            error.text = generated::sqlite::a_message(error.number & 0xff).to_owned();
+        }
+        error
+    });
     let raft = failures(Domain::RAFT).map(|row| error(sqlite::ERROR, 0, row.text()));
     compare(
         bench,
         Domain::DQLITE,
-        own.map(from_row).chain(raft).collect(),
+        own.chain(raft).collect(),
         [
             error(sqlite::BUSY, 0, "database is locked"),
             error(sqlite::IOERR_NOT_LEADER, 0, "not leader"),

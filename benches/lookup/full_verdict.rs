@@ -22,27 +22,30 @@ pub(crate) fn has_parts(text: &str, first: &str, middle: &[&str], last: &str) ->
 
 #[inline(always)]
 pub(crate) fn dqlite(number: i32, message: &str) -> Verdict {
+    use derrno::codes::dqlite::{COLUMN_COUNT, WIRE};
     use generated::dqlite::{MISSING, by_context, by_match, by_message};
-    const WIRE: u16 = derrno::codes::dqlite::WIRE.number();
     if let Some(verdict) = by_message(number, message) {
         return Verdict::from_bits(verdict);
     }
     let own = match number {
+        0 => by_context(0, WIRE.number()),
         1 => raft::by_message(number, message),
-        1001.. => Some(by_match(number)).filter(|verdict| *verdict != MISSING),
-        _ if message.is_empty() || !generated::dqlite::has_messages(number) => {
-            by_context(number, WIRE)
+        2..=2000 if number != 1811 && !is_sqlite_message(number, message) => {
+            by_context(1, COLUMN_COUNT.number())
         }
+        1001.. => Some(by_match(number)).filter(|verdict| *verdict != MISSING),
         _ => None,
     };
     match own.unwrap_or_else(|| sqlite::by_match(number)) {
         sqlite::MISSING if own.is_none() => primary_code(number),
-        // A FAILURE response is not a success, whatever its number.
-        verdict if Verdict::from_bits(verdict).is_ok() => {
-            Verdict::from_bits(by_context(number, WIRE).unwrap_or(MISSING))
-        }
         verdict => Verdict::from_bits(verdict),
     }
+}
+
+/// Returns whether SQLite sends a message with a number, which is then not a column count.
+#[inline(always)]
+pub(crate) fn is_sqlite_message(number: i32, message: &str) -> bool {
+    sqlite::by_message(number & 0xff, message).is_some()
 }
 
 /// An unknown extended code has the verdict of its low byte.

@@ -4,14 +4,21 @@
 //! The benchmark checks that these functions agree with derrno, so a change to a verdict may need a
 //! change here. `derrno explain DOMAIN:NUMBER` describes each number.
 
+use crate::full_verdict::is_sqlite_message;
+
 #[inline(always)]
 pub(crate) fn dqlite(number: i32, message: &str) -> bool {
     match number {
-        10250 | 10506 | 9 => true,   // not the leader, or leadership lost
-        6 | 261 | 262 | 518 => true, // locked
-        17 | 513 => true,            // the statement must be prepared again
-        // dqlite uses each of the following numbers for several errors.
-        5 => message != "a database for this connection is already open",
+        10250 | 10506 => true, // not the leader, or leadership lost
+        // Each of the following numbers can be a column count, so the message must confirm it.
+        6 | 15 | 261 | 262 | 518 => is_sqlite_message(number, message), // locked
+        17 | 513 => is_sqlite_message(number, message),                 // prepare it again
+        9 => message == "interrupted",
+        5 => {
+            is_sqlite_message(number, message)
+                || message == "checkpoint in progress"
+                || message == "a configuration change is already in progress"
+        }
         1 => matches!(
             message,
             "leadership transfer failed"
@@ -26,16 +33,15 @@ pub(crate) fn dqlite(number: i32, message: &str) -> bool {
                 | "operation can't be performed at this time"
         ),
         3 => message == "failed to encode server" || message.starts_with("failed to dump "),
-        4 => matches!(message, "" | "abort"),
+        4 => message == "abort",
         7 => matches!(
             message,
             "stmt registry add failed" | "no more rows available"
         ),
         12 => matches!(
             message,
-            "" | "no database opened" | "no statement with the given id"
+            "no database opened" | "no statement with the given id"
         ),
-        15 => !matches!(message, "" | "bad format version"),
         8202 => message == "not leader",
         _ => false,
     }

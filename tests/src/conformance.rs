@@ -371,6 +371,11 @@ impl Suite {
                 }
             }
         }
+        if domain.name == "dqlite" {
+            for count in (0..300).chain(1998..2003) {
+                self.call('c', [1, count], [&text("id")]);
+            }
+        }
         if domain.name == "fauna" {
             let names = domain
                 .rows
@@ -389,7 +394,9 @@ impl Suite {
         let (number, plain) = (i64::from(native), message.as_deref().unwrap_or(""));
         match domain.name {
             "dqlite" | "sqlite" | "raft" => {
-                let failures = [number, 1, 0, number + (1 << 32)].map(|code| [1, code]);
+                // The second is an extended code, or lies beyond the largest column count.
+                let codes = [number, number + 0x700, 1, 0, number + (1 << 32)];
+                let failures = codes.map(|code| [1, code]);
                 for result in
                     failures
                         .into_iter()

@@ -3,6 +3,21 @@
 // go-dqlite hides leadership and network errors behind driver.ErrBadConn, after which sql.DB
 // resends the statement. Every error is therefore in doubt unless you state derrno.FactSentOnce,
 // which is true for a statement on a sql.Tx or sql.Conn.
+//
+// After a failed query, go-dqlite reports the number of columns as the code, even if a write with
+// RETURNING was stored. A code from 2 to 2000 is therefore believed only with a message that dqlite
+// or SQLite sends with it, and is otherwise in doubt.
+//
+// # Limits
+//
+//   - A count is still misread if it is above 2000, if it is 1811, with which a trigger sends any
+//     message, or if the first column is named like one of the server's messages.
+//   - A write with RETURNING is committed only when its last row has arrived, so read all rows and
+//     check Rows.Err. dqlite 1.11.1 reports success for it, but does not store it.
+//   - An error describes one statement. Add derrno.FactSeveralSteps for a text with several, and for
+//     OR FAIL, ON CONFLICT FAIL and RAISE(FAIL).
+//   - Inside a transaction, roll back after any error. A virtual table that runs its own SQL can
+//     report a mistake such as "no such table" after the statement has changed rows.
 package dqlite
 
 import (
@@ -12,8 +27,9 @@ import (
 )
 
 const (
-	sqliteError    = 1
-	firstOwnNumber = 1001 // lower numbers in a FAILURE response are SQLite's
+	sqliteError       = 1
+	constraintTrigger = 1811 // a trigger chooses its own message, so none can confirm this code
+	maxColumns        = 2000 // the default of SQLITE_MAX_COLUMN
 )
 
 const eBadF, eNoData, eNotConn, noResponse = 9, 61, 107, 1100
@@ -50,20 +66,18 @@ func read(e table.Error) (code table.Match) {
 
 // fromFailure mirrors dqlite::from_failure in Rust.
 func fromFailure(number int32, text string) table.Match {
-	code, row := sqliteTable.Code(number, 0), dqliteTable.Row(number, contextWire)
-	isSuccess := sqliteTable.Row(number, 0).OK()
-	hasOtherText := text != "" && len(dqliteTable.RulesFor(number)) > 0
+	code := sqliteTable.Code(number, 0)
 	switch {
+	case number == 0:
+		code = dqliteTable.Code(number, contextWire)
 	case number == sqliteError: // a failed membership change has raft's message
 		code = raftTable.ByText(0, text, code)
-	case number >= firstOwnNumber:
+	case number < 0 || number > maxColumns || number == constraintTrigger:
 		if dqliteTable.Row(number, 0) != nil {
 			code = dqliteTable.Code(number, 0)
 		}
-	case row != nil && row.Context == contextWire && (isSuccess || !hasOtherText):
-		code = dqliteTable.Code(number, contextWire)
-	case isSuccess:
-		code = dqliteTable.Code(number, 0)
+	case sqliteTable.ByText(number&sqliteTable.PrimaryMask, text, table.Match{}).Domain == 0:
+		code = dqliteTable.Code(sqliteError, contextColumnCount)
 	}
 	return dqliteTable.ByText(number, text, code)
 }

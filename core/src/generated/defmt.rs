@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 433, 560, 585, 627, 882, 935, 988, 1026, 1101, 1122, 1222, 1271, 1305, 1330, 1434, 1744, 1765, 1785, 1866, 1902, 2110, 2405, 2405, 2405, 2405, 2723, 2828, 2894, 2937, 2959, 2985, 3214, 3290, 3395, 3427, 3491, 3500, 3574, 3574, 3574, 3808, 3823, 3823, 3839];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 434, 561, 586, 628, 883, 936, 989, 1027, 1102, 1123, 1223, 1272, 1306, 1331, 1435, 1745, 1766, 1786, 1867, 1903, 2111, 2406, 2406, 2406, 2406, 2724, 2829, 2895, 2938, 2960, 2986, 3215, 3291, 3396, 3428, 3492, 3501, 3575, 3575, 3575, 3809, 3824, 3824, 3840];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -380,6 +380,7 @@ dqlite:0 DQLITE_OK|\
 dqlite:0 SQLITE_OK|\
 dqlite:0 SQLITE_OK|\
 dqlite:1 DQLITE_ERROR|\
+dqlite:1 SQLITE_ERROR|\
 dqlite:1 SQLITE_ERROR|\
 dqlite:1 SQLITE_ERROR|\
 dqlite:1 SQLITE_ERROR|\

@@ -20,8 +20,8 @@
 //! so state `resent` for it. A statement on a `sql.Conn` or in a `sql.Tx` is sent once.
 //!
 //! Note that 1 is DQLITE_ERROR in the C API but SQLITE_ERROR on the wire, and that 0 and 100 are errors
-//! on the wire. The FAILURE response to a request that returns rows may be framed incorrectly; see
-//! [`wire::dqlite`](crate::wire::dqlite).
+//! on the wire. After a failed query, dqlite's clients report a column count instead of the code; see
+//! [`from_failure`].
 
 #[path = "../systems/dqlite.rs"]
 mod client;
@@ -34,6 +34,8 @@ pub const WIRE: Context = Context::new(DOMAIN, 1);
 /// Context: the code of a FAILURE response from a server older than 1.6, where 8202 means "not leader" and
 /// 8458 "leadership lost". SQLite has since assigned both numbers to I/O errors.
 pub const LEGACY: Context = Context::new(DOMAIN, 2);
+/// Context: a client reported a number that may be the column count of a failed query, and not a code.
+pub const COLUMN_COUNT: Context = Context::new(DOMAIN, 3);
 /// `DQLITE_OK`: the call succeeded; no action is needed.
 pub const OK: Code = Code::new(DOMAIN, 0);
 /// `DQLITE_ERROR`: a node call failed because of an address, directory, lock or Raft error; see `dqlite_node_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover.
@@ -87,11 +89,11 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0xd42ee4cd, 28),
 };
 static DENSE_ROWS: [u16; 24] = [
-    0, 3, 27, 28, 65535, 65535, 37, 65535, 65535, 40, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    47, 48, 65535, 65535, 65535,
+    0, 3, 28, 29, 65535, 65535, 38, 65535, 65535, 41, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    48, 49, 65535, 65535, 65535,
 ];
 static SPARSE_ROWS: [u16; 16] = [
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 56, 65535, 64, 55, 65535, 66, 65535, 65535, 57,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 57, 65535, 65, 56, 65535, 67, 65535, 65535, 58,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -100,73 +102,76 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 57] = [
-    Variant::new(10250, 16, 0x1416317), Variant::new(0, 1, 0x3a801), Variant::new(3, 17, 0x79221),
+static VARIANT_SLOTS: [Variant; 58] = [
+    Variant::new(10250, 16, 0x1416317), Variant::new(0, 1, 0x3a801), Variant::new(4, 1, 0x456311),
     Variant::new(7, 16, 0x39221), Variant::new(7, 17, 0x455316), Variant::new(1005, 18, 0x39607),
     Variant::new(1005, 19, 0x39607), Variant::new(100, 1, 0x23a602), Variant::new(1, 18, 0x39602),
-    Variant::new(1, 25, 0x5521a), Variant::new(8458, 2, 0x45a318), Variant::new(1, 22, 0x3560c),
-    Variant::new(1, 31, 0x3560b), Variant::new(1, 34, 0x3660b), Variant::new(1, 32, 0x39602),
-    Variant::new(3, 18, 0x79221), Variant::new(778, 1, 0x44a721), Variant::new(15, 1, 0x39607),
-    Variant::new(5, 18, 0x39805), Variant::new(12, 1, 0x439414), Variant::new(1, 36, 0x3560c),
-    Variant::new(5, 19, 0x55210), Variant::new(1, 20, 0x56211), Variant::new(1005, 16, 0x39602),
-    Variant::new(1, 30, 0x23960d), Variant::new(5, 17, 0x35210), Variant::new(8202, 2, 0x455316),
-    Variant::new(23, 1, 0x39609), Variant::new(1, 35, 0x3560b), Variant::new(100, 16, 0x23a602),
-    Variant::new(10506, 18, 0x459318), Variant::new(1, 19, 0x23a602), Variant::new(1005, 17, 0x39607),
-    Variant::new(1, 24, 0x3560c), Variant::new(25, 1, 0x39603), Variant::new(1, 29, 0x3960d),
-    Variant::new(5, 16, 0x235210), Variant::new(4, 1, 0x456311), Variant::new(10506, 17, 0x45a318),
-    Variant::new(12, 16, 0x439414), Variant::new(1, 23, 0x3560c), Variant::new(10, 17, 0x45a822),
-    Variant::new(1, 28, 0x3a801), Variant::new(1, 33, 0x45531a), Variant::new(1, 38, 0x45531a),
-    Variant::new(3, 16, 0x79221), Variant::new(10506, 16, 0x45a318), Variant::new(1, 17, 0x39607),
-    Variant::new(10, 16, 0x43a822), Variant::new(1, 27, 0x45631a), Variant::new(9, 1, 0x43a318),
-    Variant::new(1, 37, 0x3560c), Variant::new(517, 1, 0x23550f), Variant::new(1, 16, 0x39602),
-    Variant::new(1, 21, 0x39602), Variant::new(1, 26, 0x3560b), Variant::new(0, 16, 0x39602),
+    Variant::new(1, 25, 0x5521a), Variant::new(8458, 2, 0x45a318), Variant::new(1, 3, 0x3a801),
+    Variant::new(3, 17, 0x79221), Variant::new(1, 34, 0x3660b), Variant::new(1, 22, 0x3560c),
+    Variant::new(3, 18, 0x79221), Variant::new(1, 31, 0x3560b), Variant::new(1, 32, 0x39602),
+    Variant::new(5, 18, 0x39805), Variant::new(12, 1, 0x439414), Variant::new(1, 30, 0x23960d),
+    Variant::new(5, 17, 0x35210), Variant::new(1, 20, 0x56211), Variant::new(1005, 16, 0x39602),
+    Variant::new(5, 19, 0x55210), Variant::new(15, 1, 0x39607), Variant::new(778, 1, 0x44a721),
+    Variant::new(23, 1, 0x39609), Variant::new(1, 36, 0x3560c), Variant::new(1, 35, 0x3560b),
+    Variant::new(8202, 2, 0x455316), Variant::new(100, 16, 0x23a602), Variant::new(10506, 18, 0x459318),
+    Variant::new(1, 19, 0x23a602), Variant::new(1005, 17, 0x39607), Variant::new(1, 24, 0x3560c),
+    Variant::new(1, 29, 0x3960d), Variant::new(25, 1, 0x39603), Variant::new(5, 16, 0x235210),
+    Variant::new(10506, 17, 0x45a318), Variant::new(12, 16, 0x439414), Variant::new(1, 23, 0x3560c),
+    Variant::new(10, 17, 0x45a822), Variant::new(1, 28, 0x3a801), Variant::new(1, 33, 0x45531a),
+    Variant::new(1, 38, 0x45531a), Variant::new(3, 16, 0x79221), Variant::new(10506, 16, 0x45a318),
+    Variant::new(1, 17, 0x39607), Variant::new(10, 16, 0x43a822), Variant::new(1, 27, 0x45631a),
+    Variant::new(9, 1, 0x43a318), Variant::new(1, 37, 0x3560c), Variant::new(517, 1, 0x23550f),
+    Variant::new(1, 16, 0x39602), Variant::new(1, 21, 0x39602), Variant::new(1, 26, 0x3560b),
+    Variant::new(0, 16, 0x39602),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 64] = [
-    0, 65526, 8, 2, 15, 0, 21, 5, 0, 23, 0, 2, 20, 7, 0, 12, 6, 65529, 33, 0, 65521, 24, 22, 0, 4, 39, 36, 12, 0, 16,
-    0, 20, 21, 0, 25, 0, 36, 0, 3, 36, 44, 32, 12, 20, 49, 0, 0, 0, 35, 0, 39, 65512, 43, 0, 3, 2, 14, 40, 0, 0, 0, 0,
-    0, 0,
+    0, 65526, 4, 65534, 16, 0, 23, 5, 0, 25, 0, 4, 22, 9, 0, 13, 8, 65529, 65534, 0, 65531, 25, 23, 0, 4, 40, 37, 13,
+    0, 17, 0, 21, 22, 0, 26, 0, 37, 0, 6, 37, 45, 33, 15, 21, 50, 0, 0, 0, 36, 0, 40, 65512, 44, 0, 7, 2, 22, 41, 0,
+    0, 0, 0, 0, 0,
 ];
-static VARIANT_ROWS: [u16; 57] = [
-    65, 1, 30, 38, 39, 60, 61, 51, 6, 13, 63, 10, 19, 22, 20, 31, 54, 46, 35, 44, 24, 36, 8, 58, 18, 34, 62, 49, 23,
-    52, 69, 7, 59, 12, 50, 17, 33, 32, 68, 45, 11, 43, 16, 21, 26, 29, 67, 5, 42, 15, 41, 25, 53, 4, 9, 14, 2,
+static VARIANT_ROWS: [u16; 58] = [
+    66, 1, 33, 39, 40, 61, 62, 52, 7, 14, 64, 4, 31, 23, 11, 32, 20, 21, 36, 45, 19, 35, 9, 59, 37, 47, 55, 50, 25,
+    24, 63, 53, 70, 8, 60, 13, 18, 51, 34, 69, 46, 12, 44, 17, 22, 27, 30, 68, 6, 43, 16, 42, 26, 54, 5, 10, 15, 2,
 ];
 pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 76] = [
-    Edge::new(117, 7, 10, 65535, 13), Edge::new(111, 2, 21, 65535, 0), Edge::new(110, 7, 9, 5, 255),
-    Edge::new(101, 40, 41, 31, 255), Edge::new(110, 28, 29, 21, 8), Edge::new(115, 67, 71, 55, 255),
-    Edge::new(108, 53, 54, 41, 255), Edge::new(108, 67, 70, 54, 255), Edge::new(98, 24, 25, 18, 255),
-    Edge::new(115, 2, 28, 65535, 0), Edge::new(105, 21, 22, 16, 255), Edge::new(99, 16, 18, 13, 255),
-    Edge::new(100, 56, 57, 43, 255), Edge::new(118, 2, 33, 65535, 10), Edge::new(32, 16, 17, 12, 255),
-    Edge::new(0, 0, 1, 0, 255), Edge::new(115, 10, 11, 6, 255), Edge::new(115, 16, 20, 15, 255),
-    Edge::new(105, 7, 8, 4, 255), Edge::new(108, 4, 6, 3, 255), Edge::new(99, 67, 68, 52, 255),
-    Edge::new(115, 56, 58, 44, 255), Edge::new(109, 2, 15, 11, 255), Edge::new(100, 0, 62, 65535, 0),
-    Edge::new(114, 28, 32, 24, 255), Edge::new(110, 53, 55, 42, 255), Edge::new(97, 33, 34, 25, 255),
-    Edge::new(10, 0, 53, 65535, 0), Edge::new(15, 0, 59, 45, 255), Edge::new(4, 0, 44, 34, 255),
-    Edge::new(3, 0, 40, 65535, 15), Edge::new(778, 0, 66, 51, 255), Edge::new(1005, 0, 67, 65535, 14),
-    Edge::new(109, 40, 42, 32, 255), Edge::new(100, 2, 4, 65535, 0), Edge::new(103, 2, 13, 8, 255),
-    Edge::new(101, 33, 35, 26, 255), Edge::new(114, 21, 23, 17, 255), Edge::new(114, 33, 37, 28, 255),
-    Edge::new(8202, 0, 72, 56, 255), Edge::new(99, 2, 3, 1, 255), Edge::new(119, 2, 39, 30, 255),
-    Edge::new(7, 0, 50, 65535, 0), Edge::new(109, 30, 31, 23, 255), Edge::new(97, 62, 63, 48, 255),
-    Edge::new(100, 45, 47, 36, 255), Edge::new(119, 40, 43, 33, 255), Edge::new(116, 45, 49, 38, 255),
-    Edge::new(110, 50, 51, 39, 255), Edge::new(115, 50, 52, 40, 255), Edge::new(114, 2, 24, 65535, 0),
-    Edge::new(116, 24, 27, 20, 255), Edge::new(114, 16, 19, 14, 255), Edge::new(116, 29, 30, 22, 15),
-    Edge::new(1, 0, 2, 65535, 3), Edge::new(116, 10, 12, 7, 255), Edge::new(101, 2, 7, 65535, 0),
-    Edge::new(23, 0, 60, 46, 255), Edge::new(517, 0, 65, 50, 255), Edge::new(12, 0, 56, 65535, 3),
-    Edge::new(101, 67, 69, 53, 255), Edge::new(101, 45, 48, 37, 255), Edge::new(98, 4, 5, 2, 255),
-    Edge::new(25, 0, 61, 47, 255), Edge::new(108, 2, 14, 10, 255), Edge::new(115, 33, 38, 29, 255),
-    Edge::new(110, 24, 26, 19, 255), Edge::new(110, 2, 16, 65535, 7), Edge::new(99, 45, 46, 35, 255),
-    Edge::new(5, 0, 45, 65535, 2), Edge::new(105, 33, 36, 27, 255), Edge::new(114, 62, 64, 49, 255), Edge::EMPTY,
-    Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 81] = [
+    Edge::new(101, 40, 41, 31, 255), Edge::new(32, 16, 17, 12, 255), Edge::new(114, 69, 72, 65535, 13),
+    Edge::new(115, 10, 11, 6, 255), Edge::new(111, 2, 21, 65535, 0), Edge::new(98, 24, 25, 18, 255),
+    Edge::new(110, 7, 9, 5, 255), Edge::new(105, 7, 8, 4, 255), Edge::new(110, 28, 29, 21, 8),
+    Edge::new(117, 7, 10, 65535, 13), Edge::new(118, 2, 33, 65535, 10), Edge::new(114, 28, 32, 24, 255),
+    Edge::new(110, 54, 56, 43, 255), Edge::new(97, 33, 34, 25, 255), Edge::new(99, 16, 18, 13, 255),
+    Edge::new(0, 0, 1, 0, 255), Edge::new(116, 29, 30, 22, 15), Edge::new(115, 16, 20, 15, 255),
+    Edge::new(32, 69, 70, 54, 255), Edge::new(105, 21, 22, 16, 255), Edge::new(115, 72, 75, 58, 255),
+    Edge::new(100, 2, 4, 65535, 0), Edge::new(109, 2, 15, 11, 255), Edge::new(108, 4, 6, 3, 255),
+    Edge::new(115, 57, 59, 45, 255), Edge::new(9, 0, 53, 41, 255), Edge::new(8202, 0, 77, 60, 255),
+    Edge::new(4, 0, 44, 34, 255), Edge::new(115, 2, 28, 65535, 0), Edge::new(15, 0, 60, 46, 255),
+    Edge::new(109, 40, 42, 32, 255), Edge::new(110, 69, 71, 55, 255), Edge::new(1005, 0, 69, 65535, 2),
+    Edge::new(778, 0, 67, 52, 255), Edge::new(3, 0, 40, 65535, 15), Edge::new(115, 33, 38, 29, 255),
+    Edge::new(10, 0, 54, 65535, 0), Edge::new(114, 21, 23, 17, 255), Edge::new(103, 2, 13, 8, 255),
+    Edge::new(114, 2, 24, 65535, 0), Edge::new(101, 33, 35, 26, 255), Edge::new(119, 2, 39, 30, 255),
+    Edge::new(100, 0, 63, 65535, 0), Edge::new(99, 72, 73, 56, 255), Edge::new(7, 0, 50, 65535, 0),
+    Edge::new(119, 40, 43, 33, 255), Edge::new(100, 45, 47, 36, 255), Edge::new(116, 45, 49, 38, 255),
+    Edge::new(1002, 0, 68, 53, 255), Edge::new(114, 16, 19, 14, 255), Edge::new(116, 24, 27, 20, 255),
+    Edge::new(108, 2, 14, 10, 255), Edge::new(110, 50, 51, 39, 255), Edge::new(115, 50, 52, 40, 255),
+    Edge::new(97, 63, 64, 49, 255), Edge::new(114, 33, 37, 28, 255), Edge::new(101, 2, 7, 65535, 0),
+    Edge::new(12, 0, 57, 65535, 3), Edge::new(23, 0, 61, 47, 255), Edge::new(1, 0, 2, 65535, 3),
+    Edge::new(5, 0, 45, 65535, 2), Edge::new(108, 54, 55, 42, 255), Edge::new(109, 30, 31, 23, 255),
+    Edge::new(116, 10, 12, 7, 255), Edge::new(517, 0, 66, 51, 255), Edge::new(100, 57, 58, 44, 255),
+    Edge::new(116, 69, 76, 59, 255), Edge::new(25, 0, 62, 48, 255), Edge::new(101, 45, 48, 37, 255),
+    Edge::new(114, 63, 65, 50, 255), Edge::new(98, 4, 5, 2, 255), Edge::new(99, 2, 3, 1, 255),
+    Edge::new(110, 24, 26, 19, 255), Edge::new(110, 2, 16, 65535, 7), Edge::new(114, 72, 74, 57, 255),
+    Edge::new(99, 45, 46, 35, 255), Edge::new(105, 33, 36, 27, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+    Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    15, 0, 0, 7, 0, 0, 65519, 65530, 65523, 17, 65512, 21, 28, 32, 0, 65525, 0, 0, 65526, 0, 50, 18, 11, 65524, 19, 4,
-    0, 11, 0, 44, 0, 34, 15, 0, 0, 1, 34, 0, 2, 65512, 65521, 5, 45, 54, 0, 0, 21, 1, 65527, 0, 0, 15, 0, 0, 0, 0, 19,
-    9, 23, 17, 0, 0, 25, 62,
+    15, 0, 0, 65530, 0, 0, 65522, 65530, 65527, 17, 65509, 22, 28, 36, 0, 65514, 0, 31, 7, 50, 13, 22, 11, 7, 24, 8,
+    0, 19, 0, 50, 0, 55, 13, 0, 0, 8, 42, 0, 33, 65531, 65523, 6, 15, 60, 0, 0, 27, 65534, 0, 63, 0, 22, 0, 0, 0, 0,
+    10, 65532, 29, 16, 0, 0, 12, 0,
 ];
-static WORDED_ROWS: [Rule; 57] = [
+static WORDED_ROWS: [Rule; 61] = [
     Rule::new(0, 16, 0, 1, 65535), Rule::new(1, 25, 16, 1, 65535), Rule::new(1, 18, 57, 1, 65535),
     Rule::new(1, 20, 73, 1, 65535), Rule::new(1, 36, 100, 2, 65535), Rule::new(1, 16, 123, 1, 65535),
     Rule::new(1, 17, 147, 1, 65535), Rule::new(1, 32, 175, 2, 65535), Rule::new(1, 36, 197, 2, 65535),
@@ -180,14 +185,16 @@ static WORDED_ROWS: [Rule; 57] = [
     Rule::new(1, 36, 757, 2, 65535), Rule::new(3, 16, 779, 1, 65535), Rule::new(3, 17, 803, 1, 65535),
     Rule::new(3, 18, 837, 1, 65535), Rule::new(4, 1, 861, 1, 65535), Rule::new(5, 19, 867, 1, 65535),
     Rule::new(5, 18, 913, 1, 65535), Rule::new(5, 17, 960, 1, 65535), Rule::new(5, 16, 983, 1, 65535),
-    Rule::new(7, 17, 1002, 1, 65535), Rule::new(7, 16, 1025, 1, 65535), Rule::new(10, 16, 1050, 1, 65535),
-    Rule::new(10, 17, 1069, 1, 65535), Rule::new(12, 1, 1092, 1, 65535), Rule::new(12, 16, 1111, 1, 65535),
-    Rule::new(15, 1, 1142, 1, 65535), Rule::new(23, 1, 1161, 1, 65535), Rule::new(25, 1, 1176, 1, 65535),
-    Rule::new(100, 1, 1192, 1, 65535), Rule::new(100, 16, 1214, 1, 65535), Rule::new(517, 1, 1263, 1, 65535),
-    Rule::new(778, 1, 1282, 1, 65535), Rule::new(1005, 18, 1297, 1, 65535), Rule::new(1005, 17, 1325, 1, 65535),
-    Rule::new(1005, 19, 1351, 1, 65535), Rule::new(1005, 16, 1379, 1, 65535), Rule::new(8202, 2, 1395, 1, 65535),
+    Rule::new(7, 17, 1002, 1, 65535), Rule::new(7, 16, 1025, 1, 65535), Rule::new(9, 1, 1050, 1, 65535),
+    Rule::new(10, 16, 1062, 1, 65535), Rule::new(10, 17, 1081, 1, 65535), Rule::new(12, 1, 1104, 1, 65535),
+    Rule::new(12, 16, 1123, 1, 65535), Rule::new(15, 1, 1154, 1, 65535), Rule::new(23, 1, 1173, 1, 65535),
+    Rule::new(25, 1, 1188, 1, 65535), Rule::new(100, 1, 1204, 1, 65535), Rule::new(100, 16, 1226, 1, 65535),
+    Rule::new(517, 1, 1275, 1, 65535), Rule::new(778, 1, 1294, 1, 65535), Rule::new(1002, 0, 1309, 1, 65535),
+    Rule::new(1005, 0, 1334, 1, 65535), Rule::new(1005, 16, 1357, 1, 65535), Rule::new(1005, 19, 1373, 1, 65535),
+    Rule::new(1005, 17, 1401, 1, 65535), Rule::new(1005, 18, 1427, 1, 65535), Rule::new(1005, 0, 1455, 1, 65535),
+    Rule::new(8202, 2, 1468, 1, 65535),
 ];
-static WORDINGS: [u8; 1406] = *b"\
+static WORDINGS: [u8; 1479] = *b"\
 \x0fempty statement\
 \x28no connection to remote server available\
 \x0fbind parameters\
@@ -229,6 +236,7 @@ static WORDINGS: [u8; 1406] = *b"\
 \x12database is locked\
 \x16no more rows available\
 \x18stmt registry add failed\
+\x0binterrupted\
 \x12leader exec failed\
 \x16no more rows available\
 \x12no database opened\
@@ -240,10 +248,13 @@ static WORDINGS: [u8; 1406] = *b"\
 \x30rows yielded when none expected for EXEC request\
 \x12database is locked\
 \x0edisk I/O error\
-\x1bunrecognized schema version\
-\x19unrecognized request type\
-\x1bunrecognized cluster format\
+\x18database does not exists\
+\x16no more rows available\
 \x0fbind parameters\
+\x1bunrecognized cluster format\
+\x19unrecognized request type\
+\x1bunrecognized schema version\
+\x0cnot an error\
 \x0anot leader\
 ";
 pub(crate) const RULES: Rules = Rules {
@@ -251,11 +262,12 @@ pub(crate) const RULES: Rules = Rules {
     perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 70] = [
+static META: [Meta; 71] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(0, 0x3a801, 1, 0, 65535, 5, 0),
     Meta::new(0, 0x39602, 16, 0, 65535, 22, 0),
     Meta::new(1, 0x539801, 0, 0, 2, 5, 0),
+    Meta::new(1, 0x3a801, 3, 0, 65535, 5, 0),
     Meta::new(1, 0x39602, 16, 0, 65535, 22, 0),
     Meta::new(1, 0x39607, 17, 0, 65535, 95, 0),
     Meta::new(1, 0x39602, 18, 0, 65535, 22, 0),
@@ -323,13 +335,14 @@ static META: [Meta; 70] = [
     Meta::new(10506, 0x45a318, 17, 0, 65535, 130, 0),
     Meta::new(10506, 0x459318, 18, 0, 65535, 130, 2),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 70] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 71] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 DQLITE_OK\0\
 SQLITE_OK\0\
 SQLITE_OK\0\
 DQLITE_ERROR\0\
+SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 SQLITE_ERROR\0\
@@ -397,17 +410,18 @@ SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 71] = [
+static NAMES_AT: [u32; 72] = [
     0, 10, 20, 30, 43, 56, 69, 82, 95, 108, 121, 134, 147, 160, 173, 186, 199, 212, 225, 238, 251, 264, 277, 290, 303,
-    316, 329, 342, 356, 369, 382, 395, 408, 421, 433, 445, 457, 469, 484, 497, 512, 518, 535, 548, 561, 577, 593, 609,
-    623, 636, 648, 661, 672, 683, 704, 723, 736, 752, 765, 778, 791, 804, 817, 841, 870, 894, 915, 944, 973, 1002,
-    1031,
+    316, 329, 342, 355, 369, 382, 395, 408, 421, 434, 446, 458, 470, 482, 497, 510, 525, 531, 548, 561, 574, 590, 606,
+    622, 636, 649, 661, 674, 685, 696, 717, 736, 749, 765, 778, 791, 804, 817, 830, 854, 883, 907, 928, 957, 986,
+    1015, 1044,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static TEXTS: Strings = Strings::new("\
 \0\
 \0\
 empty statement\0\
+\0\
 \0\
 nonempty statement tail\0\
 unrecognized schema version\0\
@@ -476,17 +490,18 @@ disk I/O error\0\
 server has lost leadership\0\
 barrier error\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 71] = [
-    0, 1, 2, 18, 19, 43, 71, 87, 136, 163, 186, 211, 241, 266, 307, 326, 350, 364, 412, 443, 466, 485, 499, 523, 566,
-    589, 628, 651, 652, 653, 677, 711, 735, 741, 760, 783, 830, 876, 877, 902, 925, 926, 927, 946, 969, 988, 1019,
-    1038, 1039, 1040, 1055, 1071, 1093, 1142, 1161, 1176, 1177, 1202, 1203, 1219, 1245, 1273, 1301, 1312, 1313, 1324,
-    1325, 1341, 1356, 1383, 1397,
+static TEXTS_AT: [u32; 72] = [
+    0, 1, 2, 18, 19, 20, 44, 72, 88, 137, 164, 187, 212, 242, 267, 308, 327, 351, 365, 413, 444, 467, 486, 500, 524,
+    567, 590, 629, 652, 653, 654, 678, 712, 736, 742, 761, 784, 831, 877, 878, 903, 926, 927, 928, 947, 970, 989,
+    1020, 1039, 1040, 1041, 1056, 1072, 1094, 1143, 1162, 1177, 1178, 1203, 1204, 1220, 1246, 1274, 1302, 1313, 1314,
+    1325, 1326, 1342, 1357, 1384, 1398,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the server reported a failure without a code; see the error message for details, and verify any write before retrying\0\
 the statement was empty or only a comment, so nothing ran; send an SQL statement\0\
 a node call failed because of an address, directory, lock or Raft error; see `dqlite_node_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover\0\
+the real error is unknown, because dqlite's clients report the column count of a failed query as its code; verify any write before retrying\0\
 nothing ran because the SQL contains several statements, or a RETURNING statement could not acquire a lock; send one statement at a time or, if you sent only one, retry it later\0\
 the request's schema version is too new for the server; fall back to version 0\0\
 the parameters could not be decoded or bound; check their number and types\0\
@@ -554,20 +569,20 @@ the leader stepped down during the write and reported a disk error; find the new
 leadership was lost during a membership change; check the member list on the new leader\0\
 leadership was lost before the query ran; retry on the new leader\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 71] = [
-    0, 40, 158, 239, 434, 612, 691, 766, 883, 1001, 1135, 1281, 1432, 1484, 1583, 1680, 1771, 1889, 1965, 2101, 2155,
-    2243, 2320, 2495, 2547, 2684, 2748, 2825, 2951, 3018, 3091, 3160, 3224, 3346, 3459, 3506, 3572, 3658, 3812, 3900,
-    3976, 4031, 4160, 4259, 4348, 4463, 4586, 4658, 4728, 4783, 4871, 4972, 5105, 5242, 5348, 5451, 5533, 5589, 5700,
-    5775, 5848, 5934, 6001, 6075, 6188, 6255, 6392, 6522, 6647, 6735, 6801,
+static MESSAGES_AT: [u32; 72] = [
+    0, 40, 158, 239, 434, 574, 752, 831, 906, 1023, 1141, 1275, 1421, 1572, 1624, 1723, 1820, 1911, 2029, 2105, 2241,
+    2295, 2383, 2460, 2635, 2687, 2824, 2888, 2965, 3091, 3158, 3231, 3300, 3364, 3486, 3599, 3646, 3712, 3798, 3952,
+    4040, 4116, 4171, 4300, 4399, 4488, 4603, 4726, 4798, 4868, 4923, 5011, 5112, 5245, 5382, 5488, 5591, 5673, 5729,
+    5840, 5915, 5988, 6074, 6141, 6215, 6328, 6395, 6532, 6662, 6787, 6875, 6941,
 ];
 static NAME_SLOTS: [Slot; 28] = [
-    Slot::new(342, 13, 27), Slot::new(752, 12, 57), Slot::new(0, 9, 0), Slot::new(636, 11, 49),
-    Slot::new(535, 12, 42), Slot::new(683, 20, 53), Slot::new(870, 23, 64), Slot::new(915, 28, 66),
-    Slot::new(817, 23, 62), Slot::new(609, 13, 47), Slot::new(648, 12, 50), Slot::new(561, 15, 44),
-    Slot::new(723, 12, 55), Slot::new(623, 12, 48), Slot::new(30, 12, 3), Slot::new(356, 12, 28),
-    Slot::new(593, 15, 46), Slot::new(512, 5, 40), Slot::new(408, 12, 32), Slot::new(421, 11, 33),
-    Slot::new(736, 15, 56), Slot::new(469, 14, 37), Slot::new(661, 10, 51), Slot::new(704, 18, 54),
-    Slot::new(841, 28, 63), Slot::new(484, 12, 38), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
+    Slot::new(355, 13, 28), Slot::new(765, 12, 58), Slot::new(0, 9, 0), Slot::new(649, 11, 50),
+    Slot::new(548, 12, 43), Slot::new(696, 20, 54), Slot::new(883, 23, 65), Slot::new(928, 28, 67),
+    Slot::new(830, 23, 63), Slot::new(622, 13, 48), Slot::new(661, 12, 51), Slot::new(574, 15, 45),
+    Slot::new(736, 12, 56), Slot::new(636, 12, 49), Slot::new(30, 12, 3), Slot::new(369, 12, 29),
+    Slot::new(606, 15, 47), Slot::new(525, 5, 41), Slot::new(421, 12, 33), Slot::new(434, 11, 34),
+    Slot::new(749, 15, 57), Slot::new(482, 14, 38), Slot::new(674, 10, 52), Slot::new(717, 18, 55),
+    Slot::new(854, 28, 64), Slot::new(497, 12, 39), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     65535, 2, 0, 65532, 16, 20, 0, 0, 1, 0, 0, 0, 7, 8, 0, 0, 0, 0, 11, 0, 20, 65532, 0, 0, 19, 13, 0, 0, 13, 6, 0, 0,

@@ -384,24 +384,52 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 16] = [
-    Edge::new(99, 1, 3, 1, 255), Edge::new(101, 1, 4, 3, 255), Edge::new(119, 5, 7, 5, 255),
-    Edge::new(111, 1, 9, 65535, 7), Edge::new(114, 9, 11, 8, 255), Edge::new(103, 1, 5, 65535, 0),
-    Edge::new(32, 1, 2, 0, 255), Edge::new(120, 1, 14, 12, 255), Edge::new(99, 9, 10, 7, 255),
-    Edge::new(97, 5, 6, 4, 255), Edge::new(115, 9, 12, 9, 255), Edge::new(1, 0, 1, 65535, 4),
-    Edge::new(117, 1, 13, 11, 255), Edge::new(109, 1, 8, 6, 255), Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 61] = [
+    Edge::new(32, 1, 2, 0, 255), Edge::new(109, 34, 36, 27, 255), Edge::new(117, 53, 56, 45, 255),
+    Edge::new(101, 43, 44, 34, 255), Edge::new(119, 5, 7, 5, 255), Edge::new(11, 0, 34, 65535, 0),
+    Edge::new(116, 43, 49, 39, 255), Edge::new(103, 1, 5, 65535, 0), Edge::new(26, 0, 58, 47, 255),
+    Edge::new(117, 1, 13, 65535, 8), Edge::new(120, 1, 16, 13, 255), Edge::new(100, 31, 32, 24, 255),
+    Edge::new(13, 0, 38, 29, 255), Edge::new(110, 43, 47, 37, 255), Edge::new(116, 13, 15, 12, 255),
+    Edge::new(20, 0, 51, 41, 255), Edge::new(110, 27, 28, 21, 255), Edge::new(107, 43, 46, 36, 255),
+    Edge::new(116, 24, 26, 20, 255), Edge::new(17, 0, 41, 32, 255), Edge::new(14, 0, 39, 30, 255),
+    Edge::new(23, 0, 53, 65535, 1), Edge::new(12, 0, 37, 28, 255), Edge::new(6, 0, 24, 65535, 9),
+    Edge::new(105, 43, 45, 35, 255), Edge::new(115, 24, 25, 19, 255), Edge::new(15, 0, 40, 31, 255),
+    Edge::new(99, 9, 10, 7, 255), Edge::new(111, 27, 29, 22, 255), Edge::new(99, 13, 14, 10, 255),
+    Edge::new(100, 34, 35, 26, 255), Edge::new(111, 43, 48, 38, 255), Edge::new(5, 0, 21, 65535, 0),
+    Edge::new(21, 0, 52, 42, 255), Edge::new(99, 21, 22, 17, 255), Edge::new(111, 1, 9, 65535, 7),
+    Edge::new(18, 0, 42, 33, 255), Edge::new(10, 0, 31, 65535, 0), Edge::new(100, 21, 23, 18, 255),
+    Edge::new(7, 0, 27, 65535, 0), Edge::new(110, 31, 33, 25, 255), Edge::new(97, 5, 6, 4, 255),
+    Edge::new(25, 0, 57, 46, 255), Edge::new(4, 0, 18, 65535, 0), Edge::new(99, 53, 54, 43, 255),
+    Edge::new(115, 9, 12, 9, 255), Edge::new(1, 0, 1, 65535, 4), Edge::new(99, 1, 3, 1, 255),
+    Edge::new(117, 43, 50, 40, 255), Edge::new(19, 0, 43, 65535, 4), Edge::new(113, 18, 20, 16, 255),
+    Edge::new(3, 0, 17, 14, 255), Edge::new(109, 1, 8, 6, 255), Edge::new(97, 18, 19, 15, 255),
+    Edge::new(101, 1, 4, 3, 255), Edge::new(114, 9, 11, 8, 255), Edge::new(8, 0, 30, 23, 255),
+    Edge::new(111, 53, 55, 44, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-static EDGE_DISPLACEMENTS: [u16; 16] = [
-    65535, 0, 65534, 0, 2, 0, 7, 0, 9, 2, 65535, 0, 0, 13, 65533, 0,
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    13, 23, 1, 0, 65522, 1, 32, 26, 0, 65520, 0, 7, 0, 11, 0, 24, 0, 65532, 0, 0, 21, 0, 0, 65522, 0, 9, 5, 23, 13, 0,
+    38, 0, 2, 0, 23, 28, 0, 0, 0, 21, 13, 16, 2, 30, 34, 65535, 0, 45, 0, 0, 23, 65517, 0, 0, 39, 36, 0, 50, 50, 32,
+    45, 50, 10, 0,
 ];
-static WORDED_ROWS: [Rule; 13] = [
+static WORDED_ROWS: [Rule; 48] = [
     Rule::new(1, 4, 0, 2, 65535), Rule::new(1, 4, 23, 2, 65535), Rule::new(1, 4, 45, 3, 65535),
     Rule::new(1, 4, 59, 2, 2), Rule::new(1, 4, 82, 2, 65535), Rule::new(1, 4, 107, 2, 65535),
     Rule::new(1, 4, 147, 1, 65535), Rule::new(1, 4, 164, 1, 65535), Rule::new(1, 4, 205, 1, 65535),
-    Rule::new(1, 4, 248, 1, 65535), Rule::new(1, 4, 296, 2, 65535), Rule::new(1, 5, 313, 3, 10),
-    Rule::new(1, 4, 332, 2, 65535),
+    Rule::new(1, 4, 248, 1, 65535), Rule::new(1, 4, 296, 2, 65535), Rule::new(1, 4, 326, 2, 65535),
+    Rule::new(1, 5, 343, 3, 11), Rule::new(1, 4, 362, 2, 65535), Rule::new(3, 0, 385, 1, 65535),
+    Rule::new(4, 0, 410, 1, 65535), Rule::new(4, 0, 432, 1, 65535), Rule::new(5, 0, 446, 2, 65535),
+    Rule::new(5, 0, 484, 1, 65535), Rule::new(6, 0, 503, 2, 65535), Rule::new(6, 0, 532, 2, 65535),
+    Rule::new(7, 0, 558, 1, 65535), Rule::new(7, 0, 571, 1, 65535), Rule::new(8, 0, 585, 1, 65535),
+    Rule::new(10, 0, 622, 1, 65535), Rule::new(10, 0, 637, 1, 65535), Rule::new(11, 0, 650, 1, 65535),
+    Rule::new(11, 0, 683, 2, 65535), Rule::new(12, 0, 711, 1, 65535), Rule::new(13, 0, 729, 1, 65535),
+    Rule::new(14, 0, 754, 1, 65535), Rule::new(15, 0, 783, 1, 65535), Rule::new(17, 0, 800, 1, 65535),
+    Rule::new(18, 0, 828, 1, 65535), Rule::new(19, 0, 851, 2, 65535), Rule::new(19, 0, 878, 1, 65535),
+    Rule::new(19, 0, 908, 2, 65535), Rule::new(19, 0, 933, 2, 65535), Rule::new(19, 0, 961, 2, 65535),
+    Rule::new(19, 0, 976, 1, 65535), Rule::new(19, 0, 994, 2, 65535), Rule::new(20, 0, 1020, 1, 65535),
+    Rule::new(21, 0, 1038, 1, 65535), Rule::new(23, 0, 1072, 2, 65535), Rule::new(23, 0, 1098, 2, 65535),
+    Rule::new(23, 0, 1114, 1, 65535), Rule::new(25, 0, 1135, 1, 65535), Rule::new(26, 0, 1161, 1, 65535),
 ];
-static WORDINGS: [u8; 355] = *b"\
+static WORDINGS: [u8; 1184] = *b"\
 \x06near \"\x0f\": syntax error\
 \x14unrecognized token: \x00\
 \x06table \x05 has \x00\
@@ -412,13 +440,48 @@ static WORDINGS: [u8; 355] = *b"\
 \x28cannot commit - no transaction is active\
 \x2acannot rollback - no transaction is active\
 \x2fcannot start a transaction within a transaction\
+\x1cno such collation sequence: \x00\
 \x0fno such table: \x00\
 \x0fno such table: \x01.\x00\
 \x06index \x0f already exists\
+\x18access permission denied\
+\x15abort due to ROLLBACK\
+\x0dquery aborted\
+\x07cannot \x1d - SQL statements in progress\
+\x12database is locked\
+\x1bdatabase schema is locked: \x00\
+\x18database table is locked\x00\
+\x0cnot an error\
+\x0dout of memory\
+\x24attempt to write a readonly database\
+\x0edisk I/O error\
+\x0cnot an error\
+\x20database disk image is malformed\
+\x1amalformed database schema \x00\
+\x11unknown operation\
+\x18database or disk is full\
+\x1cunable to open database file\
+\x10locking protocol\
+\x1bdatabase schema has changed\
+\x16string or blob too big\
+\x19rtree constraint failed: \x00\
+\x1dFOREIGN KEY constraint failed\
+\x17CHECK constraint failed\x00\
+\x1aNOT NULL constraint failed\x00\
+\x0dcannot store \x00\
+\x11constraint failed\
+\x18UNIQUE constraint failed\x00\
+\x11datatype mismatch\
+\x21bad parameter or other API misuse\
+\x0aaccess to \x0e is prohibited\
+\x0enot authorized\x00\
+\x14authorization denied\
+\x19column index out of range\
+\x16file is not a database\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 127] = [

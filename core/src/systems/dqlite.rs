@@ -2,10 +2,18 @@
 
 use super::*;
 use crate::generated::{raft, sqlite};
-use crate::table::parts::Edge;
 
 /// dqlite numbers its own FAILURE codes from here.
 const FIRST_OWN_NUMBER: i32 = 1001;
+
+/// The most columns that a result can have, unless SQLite is built with another `SQLITE_MAX_COLUMN`.
+const MAX_COLUMNS: i32 = 2000;
+
+/// The bits of an extended SQLite code that are its primary code.
+const PRIMARY_MASK: i32 = 0xff;
+
+/// The status of a FAILURE whose number may be a column count.
+const MISREAD: Status = Status::new(DOMAIN, sqlite::ERROR.native()).with_context(COLUMN_COUNT);
 
 /// The value that dqlite's C client returns after it has received a FAILURE response.
 const RECEIVED_FAILURE: i32 = 1;
@@ -28,8 +36,8 @@ pub const fn from_node(rc: i32) -> Status {
     Status::new(if is_raft { Domain::RAFT } else { DOMAIN }, rc)
 }
 
-/// Returns the status for the number and the message of a FAILURE response. The message may be
-/// empty. The result is never a success.
+/// Returns the status for the number and the message that a client reports for a FAILURE response.
+/// The result is never a success.
 ///
 /// Most numbers are SQLite's, and compare equal to the constants in [`sqlite`]. Where dqlite gives
 /// such a number its own meaning, the message selects the verdict. Do not pass these numbers to
@@ -45,31 +53,96 @@ pub const fn from_node(rc: i32) -> Status {
 /// assert!(dqlite::from_failure(1, "I/O error").is(raft::IOERR)); // from a membership change
 /// assert!(dqlite::from_failure(10250, "not leader").is(dqlite::SQLITE_IOERR_NOT_LEADER));
 /// ```
+///
+/// # Column counts
+///
+/// If a query fails after it has started, dqlite leaves the partial result in front of the error.
+/// Its clients then report the number of columns as the code, and the first column's name as the
+/// message, even if a write with `RETURNING` was stored. A number from 2 to 2000, which is SQLite's
+/// default limit on columns, is therefore believed only with a message that dqlite or SQLite sends
+/// with it. With any other message, or an empty one, the result is in doubt and has the context
+/// [`COLUMN_COUNT`]. The number 1 is in doubt without a known message anyway.
+///
+/// ```
+/// use derrno::codes::dqlite;
+/// let status = dqlite::from_failure(5, "id");
+/// assert_eq!(status.context(), Some(dqlite::COLUMN_COUNT));
+/// assert!(status.verdict().in_doubt());
+/// ```
+///
+/// The real error is lost, so a constraint violation in a statement with `RETURNING` is in doubt
+/// too. [`wire::dqlite::message`](crate::wire::dqlite::message) finds it if you have the response.
+///
+/// # Limits
+///
+/// - A count is still misread if it is above 2000, if it is 1811, with which a trigger sends any
+///   message, or if the first column is named like one of the server's messages.
+/// - The status describes one statement. Add [`Facts::SEVERAL_STEPS`](crate::Facts::SEVERAL_STEPS)
+///   for a text with several, and for `OR FAIL`, `ON CONFLICT FAIL` and `RAISE(FAIL)`.
+/// - Inside a transaction, roll back after any error. A virtual table that runs its own SQL can
+///   report a mistake such as "no such table" after the statement has changed rows.
+/// - dqlite 1.18.2 can report "not leader" for a stored write if anything follows its semicolon.
 // Always inlined, so that `verdict()` knows the domain.
 #[inline(always)]
 #[must_use]
 pub fn from_failure(number: i32, message: impl AsRef<[u8]>) -> Status {
-    let status = match RULES.root(number) {
-        Some(root) => from_message(number, root, message),
-        None => from_number(number, false),
+    let status = if may_be_count(number) || RULES.root(number).is_some() {
+        from_message(number, message)
+    } else {
+        from_number(number)
     };
     one_of(status, [DOMAIN, Domain::RAFT], Domain::SQLITE)
 }
 
+#[inline(always)]
+fn may_be_count(number: i32) -> bool {
+    (0..=MAX_COLUMNS).contains(&number) && number != sqlite::CONSTRAINT_TRIGGER.native()
+}
+
 #[inline(never)]
-fn from_message(number: i32, root: &Edge, message: impl AsRef<[u8]>) -> Status {
+fn from_message(number: i32, message: impl AsRef<[u8]>) -> Status {
+    const GENERIC: i32 = sqlite::ERROR.native();
     let message = message.as_ref();
-    if let Some(rule) = RULES.find_below(root, message) {
+    if let Some(rule) = RULES.find(number, &message) {
         return rule.status(DOMAIN);
     }
-    if number != sqlite::ERROR.native() {
-        return from_number(number, !message.is_empty());
+    match number {
+        0 => Status::new(DOMAIN, number).with_context(WIRE),
+        // A failed membership change is reported as a generic error with raft's message.
+        GENERIC => match raft::RULES.find(number, &message) {
+            Some(rule) => rule.status(Domain::RAFT),
+            None => Status::from_code(sqlite::ERROR),
+        },
+        // An extended code has the messages of its primary code.
+        ..=MAX_COLUMNS if sqlite::RULES.find(number & PRIMARY_MASK, &message).is_none() => MISREAD,
+        _ => Status::new(Domain::SQLITE, number),
     }
-    // A failed membership change is reported as a generic error with raft's message.
-    match raft::RULES.find(number, &message) {
-        Some(rule) => rule.status(Domain::RAFT),
-        None => Status::from_code(sqlite::ERROR),
+}
+
+/// Returns the status for a FAILURE whose number is a code, in the domain that defines it.
+#[inline(always)]
+fn from_number(number: i32) -> Status {
+    let is_own = number >= FIRST_OWN_NUMBER && !classify(number).is_unlisted();
+    Status::new(if is_own { DOMAIN } else { Domain::SQLITE }, number)
+}
+
+/// Like [`from_failure`], for a number that is known not to be a column count.
+#[doc(hidden)]
+#[must_use]
+pub fn from_decoded(number: i32, message: &[u8]) -> Status {
+    let status = from_failure(number, message);
+    if status != MISREAD {
+        return status;
     }
+    let (own, is_success) = (Status::new(DOMAIN, number), sqlite::classify(number).is_ok());
+    // If dqlite also uses the number, only another message shows that SQLite sent it.
+    let is_shared = VARIANTS.find(number, WIRE.number()).is_some();
+    let status = match (is_shared && (is_success || message.is_empty()), is_success) {
+        (true, _) => own.with_context(WIRE),
+        (false, true) => own, // unlisted, because a FAILURE is not a success whatever its number
+        (false, false) => from_number(number),
+    };
+    one_of(status, [DOMAIN, DOMAIN], Domain::SQLITE)
 }
 
 /// Returns the same status, in a way that shows the compiler that it is in one of these domains and
@@ -85,59 +158,6 @@ fn one_of(status: Status, [first, second]: [Domain; 2], last: Domain) -> Status 
     Status::from_parts(domain, status.without_facts().details(), status.native())
 }
 
-/// Returns the status for a FAILURE whose message selects no row. `has_other_message` is whether
-/// the message differs from all those that dqlite is known to send with this number.
-#[inline(always)]
-fn from_number(number: i32, has_other_message: bool) -> Status {
-    let (own, sqlite) = (
-        Status::new(DOMAIN, number),
-        Status::new(Domain::SQLITE, number),
-    );
-    if number >= FIRST_OWN_NUMBER {
-        // SQLite's extended codes in this range are all errors.
-        return if classify(number).is_unlisted() {
-            sqlite
-        } else {
-            own
-        };
-    }
-    match (SHARED.contains(number), SQLITE_SUCCESSES.contains(number)) {
-        (true, false) if has_other_message => sqlite,
-        (true, _) => own.with_context(WIRE),
-        (false, true) => own, // unlisted, because a FAILURE is not a success whatever its number
-        (false, false) => sqlite,
-    }
-}
-
-/// A set of numbers below [`FIRST_OWN_NUMBER`], which is faster to test than the tables from which
-/// the compiler builds it.
-struct LowNumbers([u32; LOW_WORDS]);
-
-const LOW_WORDS: usize = (FIRST_OWN_NUMBER as usize).div_ceil(32);
-
-impl LowNumbers {
-    #[inline(always)]
-    fn contains(&self, number: i32) -> bool {
-        let word = self.0.get(number as u32 as usize / 32);
-        word.is_some_and(|word| word >> (number & 31) & 1 != 0)
-    }
-}
-
-macro_rules! low_numbers {
-    (|$number:ident| $is_member:expr) => {{
-        let (mut set, mut $number) = (LowNumbers([0; LOW_WORDS]), 0);
-        while $number < FIRST_OWN_NUMBER {
-            set.0[$number as usize / 32] |= ($is_member as u32) << ($number % 32);
-            $number += 1;
-        }
-        set
-    }};
-}
-
-/// SQLite's numbers that dqlite also sends with a meaning of its own.
-static SHARED: LowNumbers = low_numbers!(|number| VARIANTS.find(number, WIRE.number()).is_some());
-static SQLITE_SUCCESSES: LowNumbers = low_numbers!(|number| sqlite::classify(number).is_ok());
-
 /// Returns the status for a result from dqlite's C client (`src/client/protocol.h`).
 ///
 /// `rv` is 0 on success, and 1 if the server sent a FAILURE with `failure_code` and `message`; see
@@ -148,6 +168,9 @@ static SQLITE_SUCCESSES: LowNumbers = low_numbers!(|number| sqlite::classify(num
 /// with no message or with a failure code of 0 is therefore also treated as no response, except for
 /// the server's "empty statement" error. Clear the client's `errcode` before each request, because
 /// otherwise the previous FAILURE will be mistaken for the response.
+///
+/// A write with `RETURNING` is committed only when its last row has arrived, so pass the result of
+/// the call that sets `done`. dqlite 1.11.1 reports success for such a write, but does not store it.
 ///
 /// ```
 /// use derrno::codes::{dqlite, errno, sqlite};
@@ -210,9 +233,10 @@ mod tests {
     fn a_failure_keeps_its_number_and_is_never_a_success() {
         for number in -10..11_000 {
             for message in ["", "empty statement", "some other message"] {
-                let status = from_failure(number, message);
+                let status = from_decoded(number, message.as_bytes());
                 assert_eq!(status.native(), number);
                 assert!(!status.is_ok(), "{number} {message}");
+                assert!([status, MISREAD].contains(&from_failure(number, message)));
             }
         }
     }
@@ -238,9 +262,9 @@ mod tests {
     #[test]
     fn an_unknown_message_shows_that_sqlite_sent_a_shared_number() {
         assert_eq!(
-            from_failure(15, "locking protocol"),
+            from_decoded(15, b"another message"),
             Status::from_code(sqlite::PROTOCOL)
         );
-        assert_eq!(from_failure(15, "").context(), Some(WIRE));
+        assert_eq!(from_decoded(15, b"").context(), Some(WIRE));
     }
 }

@@ -17,9 +17,9 @@ use crate::generated::dqlite;
 
 /// Decodes one response from a server.
 ///
-/// The status of a
-/// failure is derived from its number and text by [`dqlite::from_failure`]. `detail` is the partial
-/// result that precedes the code, and is empty in a correctly framed message.
+/// The status of a failure is that of [`dqlite::from_failure`], except that the number is known not
+/// to be a column count. `detail` is the partial result that precedes the code, and is empty in a
+/// correctly framed message.
 ///
 /// A code that does not fit in 31 bits is reported as malformed, because no server sends such a
 /// code.
@@ -72,7 +72,7 @@ fn decode(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
         return Err(Decoded::Malformed(input.at));
     };
     let text = text.get(..end).unwrap_or(&[]);
-    let code = dqlite::from_failure(native, text);
+    let code = dqlite::from_decoded(native, text);
     let mut failure = PeerError::new(code, text, input.at);
     failure.detail = body.get(..8 * code_at).unwrap_or(&[]);
     Ok(Decoded::Failed(failure))

@@ -284,7 +284,10 @@ fn call(adapter: &str, native: i32, message: &str) -> String {
 fn calls_without_text(adapter: &str, domain: &str) -> Vec<String> {
     let own = definition(adapter);
     let wordings = own.wordings();
-    let has_text = |native| wordings.iter().any(|(_, row)| row.native == native);
+    let has_text = |native| {
+        let may_be_column_count = adapter == "dqlite" && native <= 2000;
+        may_be_column_count || wordings.iter().any(|(_, row)| row.native == native)
+    };
     // The severity of a SQLSTATE is also text.
     let has_severity = |native| {
         let mut rows = own.rows.iter().filter(|row| row.native == native);
@@ -308,6 +311,9 @@ fn calls_with_text(adapter: &str) -> [Vec<String>; 2] {
         let number = derrno::codes::sqlite::ERROR.native();
         let raft = definition("raft").wordings().into_iter();
         wordings.extend(raft.map(|(wording, _)| (wording, number)));
+        let sqlite = definition("sqlite").wordings().into_iter();
+        let sqlite = sqlite.map(|(wording, row)| (wording, row.native));
+        wordings.extend(sqlite.filter(|(_, native)| *native != number));
     }
     let (mut hits, mut misses) = (Vec::new(), Vec::new());
     for (wording, native) in wordings {
@@ -364,7 +370,7 @@ fn adapters_stay_within_their_limits() {
     ] {
         let [hits, misses] = calls_with_text(adapter);
         let plain = calls_without_text(adapter, domain);
-        // dqlite searches raft's wordings after its own.
+        // dqlite searches raft's or SQLite's wordings after its own.
         let miss_limit = if adapter == "dqlite" { 700 } else { WITH_TEXT };
         groups.extend([
             (format!("{adapter}, every code without text"), plain, limit),

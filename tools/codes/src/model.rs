@@ -152,7 +152,7 @@ impl Definition {
             self.space == Space::Names && self.rows.iter().all(|row| row.text.is_empty());
         let wordings = |row: &RowDecl| match row.details.matches {
             "none" => Vec::new(),
-            _ if row.context == 0 && !self.text_identifies_code => Vec::new(),
+            "" if row.context == 0 && !self.text_identifies_code => Vec::new(),
             "" if uses_names && row.context == 0 => vec![row.name],
             "" if row.text.is_empty() => Vec::new(),
             "" => vec![row.text],

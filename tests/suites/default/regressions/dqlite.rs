@@ -1,8 +1,9 @@
 //! Regression tests for dqlite, SQLite and raft.
 
-use derrno::codes::dqlite;
+use derrno::codes::{dqlite, sqlite};
 use derrno::wire::{Decoded, dqlite::message};
-use derrno::{Effect, Kind, Operation, Status};
+use derrno::{Domain, Doubt, Effect, Kind, Operation, Status};
+use derrno_tests::catalog::table;
 
 use super::in_doubt;
 
@@ -37,6 +38,50 @@ fn dqlite_variant_matches_only_its_own_text() {
     ] {
         assert_eq!(resolved(native, text), expected);
     }
+}
+
+#[test]
+fn a_column_count_is_not_mistaken_for_a_code() {
+    let trigger = sqlite::CONSTRAINT_TRIGGER.native();
+    for count in (1..=2000).filter(|count| *count != trigger) {
+        for name in ["id", "", "count(*)", "locked", "'database is locked'"] {
+            let status = dqlite::from_client(1, count as u64, Some(name));
+            assert_eq!(status.verdict().doubt(), Doubt::UNKNOWN, "{count} {name}");
+            assert!(status.is(sqlite::ERROR), "{count} {name}: {status}");
+        }
+    }
+    for number in [trigger, sqlite::CONSTRAINT_UNIQUE.native()] {
+        let status = dqlite::from_failure(number, "any message");
+        assert_eq!(status, Status::new(Domain::SQLITE, number));
+    }
+}
+
+#[test]
+fn every_message_of_sqlite_confirms_its_code() {
+    let mut checked = 0;
+    for row in table(Domain::SQLITE).rows() {
+        let primary = Status::new(Domain::SQLITE, row.native() & 0xff).row();
+        let texts = [Some(row), primary].into_iter().flatten();
+        for (client, text) in texts.flat_map(|row| derrno_codes::prints(&row)) {
+            // No SQLite that dqlite supports still sends "file is encrypted or ...".
+            let is_sent = client.name().starts_with("sqlite3_") && !text.contains("encrypted");
+            if is_sent
+                && row.native() & 0xff > 1
+                && !row.verdict().is_ok()
+                && row.context_number() == 0
+            {
+                let status = dqlite::from_failure(row.native(), text);
+                assert_eq!(status.native(), row.native(), "{text}");
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 100, "only {checked} messages were checked");
+}
+
+#[test]
+fn the_decoder_needs_no_message_to_believe_a_code() {
+    assert_eq!(resolved(5, "a new message"), "sqlite:5 SQLITE_BUSY");
 }
 
 #[test]

@@ -133,7 +133,7 @@ impl<'a> Query<'a> {
                 codes.push(code);
             }
             // A failure response in dqlite's wire protocol usually carries an SQLite code.
-            let wire = derrno::codes::dqlite::from_failure(native, "");
+            let wire = derrno::codes::dqlite::from_decoded(native, b"");
             if domain == Domain::DQLITE
                 && self.context.is_none()
                 && wire.row().is_some()

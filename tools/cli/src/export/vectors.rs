@@ -117,6 +117,13 @@ fn texts(domain: &Definition, out: &mut String) {
             }
         }
     }
+    if domain.name == "sqlite" {
+        // Extended codes, and the numbers around the largest column count that dqlite can report.
+        for (wording, row) in domain.wordings() {
+            cases.push((row.native + 0x100, wording.to_owned()));
+        }
+        cases.extend([-1, 2000, 2001].map(|native| (native, "id".to_owned())));
+    }
     for (native, text) in cases {
         let mut put = |question, argument: u16, status: Status| {
             *out += &format!(
