@@ -24,6 +24,8 @@ const RECEIVED_FAILURE: i32 = 1;
 /// `dqlite_node_start` could also return raft codes, so any other number that raft defines is
 /// treated as a raft code unless dqlite has a row for it.
 ///
+/// [`ERROR`] is in doubt, because `dqlite_node_handover` can return it after the leader has moved.
+///
 /// ```
 /// use derrno::codes::{dqlite, raft};
 /// assert!(dqlite::from_node(1).is(dqlite::ERROR));

@@ -57,7 +57,8 @@ pub unsafe extern "C" fn derrno_from_dqlite_client(
 
 /// Returns the status for the result of a dqlite_node_*() function. In old dqlite releases, these
 /// functions can also return raft error codes. Do not pass a return value from the C client,
-/// because its numbers have different meanings.
+/// because its numbers have different meanings. DQLITE_ERROR is in doubt, because
+/// dqlite_node_handover() can return it after the leader has moved.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_dqlite_node(rc: c_int) -> derrno_status {
     dqlite::from_node(rc).into()

@@ -156,6 +156,11 @@ fn libdqlite_return_values_differ_from_wire_codes() {
 }
 
 #[test]
+fn a_failed_handover_may_have_moved_the_leader() {
+    in_doubt(dqlite::from_node(1), Kind::UNKNOWN);
+}
+
+#[test]
 fn an_interrupt_on_the_wire_means_that_the_leader_stepped_down() {
     in_doubt(failure(9, "interrupted"), Kind::LEADERSHIP_LOST);
     assert!(
