@@ -59,6 +59,11 @@ execute("column", "INSERT INTO plain(zz) VALUES (1)")
 execute("columns", "INSERT INTO plain VALUES (1, 2)")
 execute("function", "INSERT INTO plain VALUES (nofunc())")
 execute("arguments", "INSERT INTO plain VALUES (abs(1, 2))")
+execute("index", "DELETE FROM plain INDEXED BY nope")
+execute("missing view", "DROP VIEW nope")
+execute("missing trigger", "DROP TRIGGER nope")
+execute("ambiguous", "INSERT INTO plain SELECT a FROM plain, visit")
+execute("upsert", "INSERT INTO plain VALUES (2) ON CONFLICT (a) DO NOTHING")
 execute("duplicate name", "CREATE TABLE plain (a)")
 execute("collation", "INSERT INTO plain SELECT 1 ORDER BY 1 COLLATE nope")
 execute("module", "CREATE VIRTUAL TABLE v USING nope")
@@ -108,6 +113,9 @@ one.sql("CREATE VIRTUAL TABLE words USING fts5(a)")
 keep_rows("full-text query", "INSERT INTO plain SELECT 1 UNION ALL SELECT a FROM words('due:x')")
 one.sql("CREATE VIRTUAL TABLE orphan USING fts5(a, content = dropped)")
 keep_rows("content table", "INSERT INTO plain SELECT 1 UNION ALL SELECT a FROM orphan")
+one.sql("INSERT INTO words VALUES ('x')")
+ranked = "SELECT rank FROM words('x') WHERE rank MATCH 'nofunc()'"
+keep_rows("ranking function", f"INSERT INTO plain SELECT 1 UNION ALL {ranked}")
 
 # The failure is sent after a partial result set, so a naive reader sees the column count and the
 # first column name.
