@@ -44,6 +44,17 @@ static inline bool derrno_sqlite_can_keep_rows_(int32_t native) {
 // With SQLite 3.39 or later and no attached database, SQLITE_BUSY from COMMIT gets the context
 // DERRNO_SQLITE_CONTEXT_AT_COMMIT: the transaction is still open, and only the COMMIT needs to be
 // retried.
+//
+// In the following cases, an error can be reported as not applied although rows are stored, because
+// the connection does not reveal it:
+//
+// - A hook of sqlite3_wal_hook() runs after the commit, but its result becomes the statement's. It
+//   must always return SQLITE_OK, even if its checkpoint fails, or else a retry duplicates rows.
+// - In WAL mode, or without a journal on disk, attached databases are committed one by one. Add
+//   DERRNO_FACT_SEVERAL_STEPS if a transaction writes to several.
+// - A virtual table that runs its own SQL can report a mistake such as "no such table" after the
+//   statement has changed rows. Inside a transaction, roll back after SQLITE_ERROR.
+// - Only the Unix VFS was reviewed. Another one may return any code after the commit.
 static inline struct derrno_status derrno_from_sqlite(sqlite3 *db, int rc) {
     const int last = db == DERRNO_NULL_ ? rc : sqlite3_extended_errcode(db);
     const struct derrno_status code =
