@@ -202,7 +202,7 @@
 // Returns the verdict for a number in the dqlite domain, using an inline lookup.
 static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
     static const derrno_verdict dense[25] = {
-        0x00000000u, 0x00539801u, 0x00019805u, 0x00579221u, 0x8000a801u, 0x8000a801u, 0x0064d823u,
+        0x00000000u, 0x0053a801u, 0x00019805u, 0x00579221u, 0x8000a801u, 0x8000a801u, 0x0064d823u,
         0x8000a801u, 0x8000a801u, 0x00019805u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0003560bu, 0x00039602u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
@@ -377,7 +377,8 @@ struct derrno_status derrno_from_dqlite_client(int rv, uint64_t failure_code, co
 
 // Returns the status for the result of a dqlite_node_*() function. In old dqlite releases, these
 // functions can also return raft error codes. Do not pass a return value from the C client,
-// because its numbers have different meanings.
+// because its numbers have different meanings. DQLITE_ERROR is in doubt, because
+// dqlite_node_handover() can return it after the leader has moved.
 struct derrno_status derrno_from_dqlite_node(int rc);
 
 // Decodes a response from a dqlite server. Library only.

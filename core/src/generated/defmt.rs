@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 434, 561, 586, 628, 883, 936, 989, 1027, 1102, 1123, 1223, 1272, 1306, 1331, 1435, 1745, 1766, 1786, 1867, 1903, 2111, 2406, 2406, 2406, 2406, 2724, 2829, 2895, 2938, 2960, 2986, 3215, 3291, 3396, 3428, 3492, 3501, 3575, 3575, 3575, 3809, 3824, 3824, 3840];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 435, 562, 587, 629, 884, 937, 990, 1028, 1103, 1124, 1224, 1273, 1307, 1332, 1436, 1746, 1767, 1787, 1868, 1904, 2112, 2407, 2407, 2407, 2407, 2725, 2830, 2896, 2939, 2961, 2987, 3216, 3292, 3397, 3429, 3493, 3502, 3576, 3576, 3576, 3810, 3825, 3825, 3841];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -386,6 +386,7 @@ dqlite:1 SQLITE_ERROR|\
 dqlite:1 SQLITE_ERROR|\
 dqlite:1 SQLITE_ERROR|\
 dqlite:1 DQLITE_ERROR|\
+dqlite:1 SQLITE_ERROR|\
 dqlite:1 SQLITE_ERROR|\
 dqlite:1 SQLITE_ERROR|\
 dqlite:1 SQLITE_ERROR|\

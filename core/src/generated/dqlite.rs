@@ -15,7 +15,7 @@
 //!
 //! A verdict describes one statement. If EXEC_SQL runs three statements outside a transaction and the
 //! third fails, the first two are committed regardless of the code. State the fact `several_steps` for
-//! such a request, and for `dqlite_node_handover`, which can fail after it has transferred leadership.
+//! such a request.
 //! go-dqlite's `DB.Exec` resends a statement after a loss of leadership and reports only the last error,
 //! so state `resent` for it. A statement on a `sql.Conn` or in a `sql.Tx` is sent once.
 //!
@@ -38,7 +38,7 @@ pub const LEGACY: Context = Context::new(DOMAIN, 2);
 pub const COLUMN_COUNT: Context = Context::new(DOMAIN, 3);
 /// `DQLITE_OK`: the call succeeded; no action is needed.
 pub const OK: Code = Code::new(DOMAIN, 0);
-/// `DQLITE_ERROR`: a node call failed because of an address, directory, lock or Raft error; see `dqlite_node_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover.
+/// `DQLITE_ERROR`: a node call failed; see `dqlite_node_errmsg`, then recreate the node unless it is still running, as it is after a failed handover, which may have moved the leader.
 pub const ERROR: Code = Code::new(DOMAIN, 1);
 /// `DQLITE_MISUSE`: the API was misused, for example by calling a setter on a running node or passing an out-of-range value; fix the calling code.
 pub const MISUSE: Code = Code::new(DOMAIN, 2);
@@ -74,7 +74,7 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 25] = [
-    0x0, 0x539801, 0x19805, 0x579221, 0x8000a801, 0x8000a801, 0x64d823, 0x8000a801, 0x8000a801, 0x19805, 0x8000a801,
+    0x0, 0x53a801, 0x19805, 0x579221, 0x8000a801, 0x8000a801, 0x64d823, 0x8000a801, 0x8000a801, 0x19805, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x3560b, 0x39602,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
 ];
@@ -89,11 +89,11 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0xd42ee4cd, 28),
 };
 static DENSE_ROWS: [u16; 24] = [
-    0, 3, 28, 29, 65535, 65535, 38, 65535, 65535, 41, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    48, 49, 65535, 65535, 65535,
+    0, 3, 29, 30, 65535, 65535, 39, 65535, 65535, 42, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    49, 50, 65535, 65535, 65535,
 ];
 static SPARSE_ROWS: [u16; 16] = [
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 57, 65535, 65, 56, 65535, 67, 65535, 65535, 58,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 58, 65535, 66, 57, 65535, 68, 65535, 65535, 59,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -102,7 +102,7 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 58] = [
+static VARIANT_SLOTS: [Variant; 59] = [
     Variant::new(10250, 16, 0x1416317), Variant::new(0, 1, 0x3a801), Variant::new(4, 1, 0x456311),
     Variant::new(7, 16, 0x39221), Variant::new(7, 17, 0x455316), Variant::new(1005, 18, 0x39607),
     Variant::new(1005, 19, 0x39607), Variant::new(100, 1, 0x23a602), Variant::new(1, 18, 0x39602),
@@ -116,87 +116,93 @@ static VARIANT_SLOTS: [Variant; 58] = [
     Variant::new(8202, 2, 0x455316), Variant::new(100, 16, 0x23a602), Variant::new(10506, 18, 0x459318),
     Variant::new(1, 19, 0x23a602), Variant::new(1005, 17, 0x39607), Variant::new(1, 24, 0x3560c),
     Variant::new(1, 29, 0x3960d), Variant::new(25, 1, 0x39603), Variant::new(5, 16, 0x235210),
-    Variant::new(10506, 17, 0x45a318), Variant::new(12, 16, 0x439414), Variant::new(1, 23, 0x3560c),
-    Variant::new(10, 17, 0x45a822), Variant::new(1, 28, 0x3a801), Variant::new(1, 33, 0x45531a),
-    Variant::new(1, 38, 0x45531a), Variant::new(3, 16, 0x79221), Variant::new(10506, 16, 0x45a318),
-    Variant::new(1, 17, 0x39607), Variant::new(10, 16, 0x43a822), Variant::new(1, 27, 0x45631a),
-    Variant::new(9, 1, 0x43a318), Variant::new(1, 37, 0x3560c), Variant::new(517, 1, 0x23550f),
-    Variant::new(1, 16, 0x39602), Variant::new(1, 21, 0x39602), Variant::new(1, 26, 0x3560b),
-    Variant::new(0, 16, 0x39602),
+    Variant::new(1, 39, 0x3560b), Variant::new(10506, 17, 0x45a318), Variant::new(12, 16, 0x439414),
+    Variant::new(1, 23, 0x3560c), Variant::new(10, 17, 0x45a822), Variant::new(1, 28, 0x3a801),
+    Variant::new(1, 33, 0x45531a), Variant::new(1, 38, 0x45531a), Variant::new(3, 16, 0x79221),
+    Variant::new(10506, 16, 0x45a318), Variant::new(1, 17, 0x39607), Variant::new(10, 16, 0x43a822),
+    Variant::new(1, 27, 0x45631a), Variant::new(9, 1, 0x43a318), Variant::new(1, 37, 0x3560c),
+    Variant::new(517, 1, 0x23550f), Variant::new(1, 16, 0x39602), Variant::new(1, 21, 0x39602),
+    Variant::new(1, 26, 0x3560b), Variant::new(0, 16, 0x39602),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 64] = [
-    0, 65526, 4, 65534, 16, 0, 23, 5, 0, 25, 0, 4, 22, 9, 0, 13, 8, 65529, 65534, 0, 65531, 25, 23, 0, 4, 40, 37, 13,
-    0, 17, 0, 21, 22, 0, 26, 0, 37, 0, 6, 37, 45, 33, 15, 21, 50, 0, 0, 0, 36, 0, 40, 65512, 44, 0, 7, 2, 22, 41, 0,
+    0, 65526, 4, 65534, 16, 0, 23, 5, 0, 25, 0, 4, 22, 9, 0, 13, 8, 65529, 65534, 22, 65531, 26, 24, 0, 4, 41, 38, 14,
+    0, 18, 0, 22, 23, 0, 27, 0, 38, 0, 6, 38, 46, 34, 15, 22, 51, 0, 0, 0, 37, 0, 41, 65512, 45, 0, 7, 2, 22, 42, 0,
     0, 0, 0, 0, 0,
 ];
-static VARIANT_ROWS: [u16; 58] = [
-    66, 1, 33, 39, 40, 61, 62, 52, 7, 14, 64, 4, 31, 23, 11, 32, 20, 21, 36, 45, 19, 35, 9, 59, 37, 47, 55, 50, 25,
-    24, 63, 53, 70, 8, 60, 13, 18, 51, 34, 69, 46, 12, 44, 17, 22, 27, 30, 68, 6, 43, 16, 42, 26, 54, 5, 10, 15, 2,
+static VARIANT_ROWS: [u16; 59] = [
+    67, 1, 34, 40, 41, 62, 63, 53, 7, 14, 65, 4, 32, 23, 11, 33, 20, 21, 37, 46, 19, 36, 9, 60, 38, 48, 56, 51, 25,
+    24, 64, 54, 71, 8, 61, 13, 18, 52, 35, 28, 70, 47, 12, 45, 17, 22, 27, 31, 69, 6, 44, 16, 43, 26, 55, 5, 10, 15,
+    2,
 ];
 pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 81] = [
-    Edge::new(101, 40, 41, 31, 255), Edge::new(32, 16, 17, 12, 255), Edge::new(114, 69, 72, 65535, 13),
-    Edge::new(115, 10, 11, 6, 255), Edge::new(111, 2, 21, 65535, 0), Edge::new(98, 24, 25, 18, 255),
-    Edge::new(110, 7, 9, 5, 255), Edge::new(105, 7, 8, 4, 255), Edge::new(110, 28, 29, 21, 8),
-    Edge::new(117, 7, 10, 65535, 13), Edge::new(118, 2, 33, 65535, 10), Edge::new(114, 28, 32, 24, 255),
-    Edge::new(110, 54, 56, 43, 255), Edge::new(97, 33, 34, 25, 255), Edge::new(99, 16, 18, 13, 255),
-    Edge::new(0, 0, 1, 0, 255), Edge::new(116, 29, 30, 22, 15), Edge::new(115, 16, 20, 15, 255),
-    Edge::new(32, 69, 70, 54, 255), Edge::new(105, 21, 22, 16, 255), Edge::new(115, 72, 75, 58, 255),
-    Edge::new(100, 2, 4, 65535, 0), Edge::new(109, 2, 15, 11, 255), Edge::new(108, 4, 6, 3, 255),
-    Edge::new(115, 57, 59, 45, 255), Edge::new(9, 0, 53, 41, 255), Edge::new(8202, 0, 77, 60, 255),
-    Edge::new(4, 0, 44, 34, 255), Edge::new(115, 2, 28, 65535, 0), Edge::new(15, 0, 60, 46, 255),
-    Edge::new(109, 40, 42, 32, 255), Edge::new(110, 69, 71, 55, 255), Edge::new(1005, 0, 69, 65535, 2),
-    Edge::new(778, 0, 67, 52, 255), Edge::new(3, 0, 40, 65535, 15), Edge::new(115, 33, 38, 29, 255),
-    Edge::new(10, 0, 54, 65535, 0), Edge::new(114, 21, 23, 17, 255), Edge::new(103, 2, 13, 8, 255),
-    Edge::new(114, 2, 24, 65535, 0), Edge::new(101, 33, 35, 26, 255), Edge::new(119, 2, 39, 30, 255),
-    Edge::new(100, 0, 63, 65535, 0), Edge::new(99, 72, 73, 56, 255), Edge::new(7, 0, 50, 65535, 0),
-    Edge::new(119, 40, 43, 33, 255), Edge::new(100, 45, 47, 36, 255), Edge::new(116, 45, 49, 38, 255),
-    Edge::new(1002, 0, 68, 53, 255), Edge::new(114, 16, 19, 14, 255), Edge::new(116, 24, 27, 20, 255),
-    Edge::new(108, 2, 14, 10, 255), Edge::new(110, 50, 51, 39, 255), Edge::new(115, 50, 52, 40, 255),
-    Edge::new(97, 63, 64, 49, 255), Edge::new(114, 33, 37, 28, 255), Edge::new(101, 2, 7, 65535, 0),
-    Edge::new(12, 0, 57, 65535, 3), Edge::new(23, 0, 61, 47, 255), Edge::new(1, 0, 2, 65535, 3),
-    Edge::new(5, 0, 45, 65535, 2), Edge::new(108, 54, 55, 42, 255), Edge::new(109, 30, 31, 23, 255),
-    Edge::new(116, 10, 12, 7, 255), Edge::new(517, 0, 66, 51, 255), Edge::new(100, 57, 58, 44, 255),
-    Edge::new(116, 69, 76, 59, 255), Edge::new(25, 0, 62, 48, 255), Edge::new(101, 45, 48, 37, 255),
-    Edge::new(114, 63, 65, 50, 255), Edge::new(98, 4, 5, 2, 255), Edge::new(99, 2, 3, 1, 255),
-    Edge::new(110, 24, 26, 19, 255), Edge::new(110, 2, 16, 65535, 7), Edge::new(114, 72, 74, 57, 255),
-    Edge::new(99, 45, 46, 35, 255), Edge::new(105, 33, 36, 27, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
-    Edge::EMPTY,
+static EDGES: [Edge; 90] = [
+    Edge::new(116, 12, 14, 8, 255), Edge::new(10, 0, 63, 65535, 0), Edge::new(97, 35, 36, 26, 15),
+    Edge::new(105, 2, 16, 10, 255), Edge::new(4, 0, 53, 41, 255), Edge::new(115, 19, 23, 17, 255),
+    Edge::new(114, 2, 28, 65535, 0), Edge::new(98, 28, 29, 21, 255), Edge::new(118, 2, 42, 65535, 10),
+    Edge::new(105, 33, 34, 25, 255), Edge::new(117, 9, 12, 65535, 13), Edge::new(99, 54, 55, 42, 255),
+    Edge::new(111, 2, 25, 65535, 0), Edge::new(115, 2, 32, 65535, 0), Edge::new(1, 0, 2, 65535, 3),
+    Edge::new(116, 28, 31, 23, 255), Edge::new(109, 2, 18, 13, 255), Edge::new(116, 36, 38, 28, 255),
+    Edge::new(115, 12, 13, 7, 255), Edge::new(110, 78, 80, 62, 255), Edge::new(114, 32, 41, 31, 255),
+    Edge::new(105, 25, 26, 19, 255), Edge::new(7, 0, 59, 65535, 0), Edge::new(115, 66, 68, 52, 255),
+    Edge::new(110, 59, 60, 46, 255), Edge::new(119, 2, 48, 37, 255), Edge::new(114, 78, 81, 65535, 13),
+    Edge::new(5, 0, 54, 65535, 2), Edge::new(0, 0, 1, 0, 255), Edge::new(517, 0, 75, 58, 255),
+    Edge::new(108, 63, 64, 49, 255), Edge::new(97, 72, 73, 56, 255), Edge::new(114, 42, 46, 35, 255),
+    Edge::new(99, 2, 3, 65535, 0), Edge::new(110, 3, 4, 1, 255), Edge::new(118, 33, 40, 30, 255),
+    Edge::new(15, 0, 69, 53, 255), Edge::new(105, 42, 45, 34, 255), Edge::new(778, 0, 76, 59, 255),
+    Edge::new(101, 49, 50, 38, 255), Edge::new(98, 6, 7, 3, 255), Edge::new(110, 28, 30, 22, 255),
+    Edge::new(111, 3, 5, 2, 255), Edge::new(114, 81, 83, 64, 255), Edge::new(100, 2, 6, 65535, 0),
+    Edge::new(100, 0, 72, 65535, 0), Edge::new(110, 2, 19, 65535, 7), Edge::new(109, 49, 51, 39, 255),
+    Edge::new(101, 42, 44, 33, 255), Edge::new(23, 0, 70, 54, 255), Edge::new(100, 54, 56, 43, 255),
+    Edge::new(108, 6, 8, 4, 255), Edge::new(114, 35, 39, 29, 255), Edge::new(32, 78, 79, 61, 255),
+    Edge::new(114, 72, 74, 57, 255), Edge::new(1002, 0, 77, 60, 255), Edge::new(101, 2, 9, 65535, 0),
+    Edge::new(108, 2, 17, 12, 255), Edge::new(25, 0, 71, 55, 255), Edge::new(8202, 0, 86, 67, 255),
+    Edge::new(119, 49, 52, 40, 255), Edge::new(105, 9, 10, 5, 255), Edge::new(3, 0, 49, 65535, 15),
+    Edge::new(114, 19, 22, 16, 255), Edge::new(115, 81, 84, 65, 255), Edge::new(97, 42, 43, 32, 255),
+    Edge::new(100, 66, 67, 51, 255), Edge::new(117, 19, 24, 18, 255), Edge::new(9, 0, 62, 48, 255),
+    Edge::new(12, 0, 66, 65535, 3), Edge::new(110, 32, 33, 24, 8), Edge::new(99, 81, 82, 63, 255),
+    Edge::new(110, 9, 11, 6, 255), Edge::new(115, 59, 61, 47, 255), Edge::new(116, 54, 58, 45, 255),
+    Edge::new(101, 54, 57, 44, 255), Edge::new(116, 78, 85, 66, 255), Edge::new(115, 42, 47, 36, 255),
+    Edge::new(116, 33, 35, 24, 9), Edge::new(99, 19, 21, 15, 255), Edge::new(114, 25, 27, 20, 255),
+    Edge::new(110, 63, 65, 50, 255), Edge::new(1005, 0, 78, 65535, 2), Edge::new(109, 36, 37, 27, 255),
+    Edge::new(32, 19, 20, 14, 255), Edge::new(103, 2, 15, 9, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    15, 0, 0, 65530, 0, 0, 65522, 65530, 65527, 17, 65509, 22, 28, 36, 0, 65514, 0, 31, 7, 50, 13, 22, 11, 7, 24, 8,
-    0, 19, 0, 50, 0, 55, 13, 0, 0, 8, 42, 0, 33, 65531, 65523, 6, 15, 60, 0, 0, 27, 65534, 0, 63, 0, 22, 0, 0, 0, 0,
-    10, 65532, 29, 16, 0, 0, 12, 0,
+    28, 65517, 6, 0, 0, 27, 0, 14, 65526, 65523, 12, 65519, 47, 0, 0, 27, 6, 65526, 65516, 0, 56, 0, 0, 4, 65511,
+    65524, 0, 45, 12, 0, 9, 0, 15, 8, 65526, 14, 0, 69, 62, 65528, 0, 68, 65535, 0, 77, 79, 0, 32, 8, 25, 0, 57, 24,
+    23, 51, 18, 65532, 48, 38, 62, 0, 65, 0, 20,
 ];
-static WORDED_ROWS: [Rule; 61] = [
-    Rule::new(0, 16, 0, 1, 65535), Rule::new(1, 25, 16, 1, 65535), Rule::new(1, 18, 57, 1, 65535),
-    Rule::new(1, 20, 73, 1, 65535), Rule::new(1, 36, 100, 2, 65535), Rule::new(1, 16, 123, 1, 65535),
-    Rule::new(1, 17, 147, 1, 65535), Rule::new(1, 32, 175, 2, 65535), Rule::new(1, 36, 197, 2, 65535),
-    Rule::new(1, 32, 222, 3, 65535), Rule::new(1, 36, 236, 2, 9), Rule::new(1, 38, 259, 1, 65535),
-    Rule::new(1, 28, 282, 1, 65535), Rule::new(1, 30, 296, 1, 65535), Rule::new(1, 30, 337, 1, 65535),
-    Rule::new(1, 29, 380, 1, 65535), Rule::new(1, 32, 428, 1, 65535), Rule::new(1, 26, 445, 1, 65535),
-    Rule::new(1, 33, 464, 1, 65535), Rule::new(1, 32, 478, 2, 65535), Rule::new(1, 37, 501, 3, 65535),
-    Rule::new(1, 34, 529, 3, 65535), Rule::new(1, 31, 542, 2, 21), Rule::new(1, 34, 559, 2, 22),
-    Rule::new(1, 19, 581, 1, 65535), Rule::new(1, 22, 630, 1, 65535), Rule::new(1, 24, 655, 1, 65535),
-    Rule::new(1, 21, 680, 1, 65535), Rule::new(1, 23, 703, 1, 65535), Rule::new(1, 27, 733, 1, 65535),
-    Rule::new(1, 36, 757, 2, 65535), Rule::new(3, 16, 779, 1, 65535), Rule::new(3, 17, 803, 1, 65535),
-    Rule::new(3, 18, 837, 1, 65535), Rule::new(4, 1, 861, 1, 65535), Rule::new(5, 19, 867, 1, 65535),
-    Rule::new(5, 18, 913, 1, 65535), Rule::new(5, 17, 960, 1, 65535), Rule::new(5, 16, 983, 1, 65535),
-    Rule::new(7, 17, 1002, 1, 65535), Rule::new(7, 16, 1025, 1, 65535), Rule::new(9, 1, 1050, 1, 65535),
-    Rule::new(10, 16, 1062, 1, 65535), Rule::new(10, 17, 1081, 1, 65535), Rule::new(12, 1, 1104, 1, 65535),
-    Rule::new(12, 16, 1123, 1, 65535), Rule::new(15, 1, 1154, 1, 65535), Rule::new(23, 1, 1173, 1, 65535),
-    Rule::new(25, 1, 1188, 1, 65535), Rule::new(100, 1, 1204, 1, 65535), Rule::new(100, 16, 1226, 1, 65535),
-    Rule::new(517, 1, 1275, 1, 65535), Rule::new(778, 1, 1294, 1, 65535), Rule::new(1002, 0, 1309, 1, 65535),
-    Rule::new(1005, 0, 1334, 1, 65535), Rule::new(1005, 16, 1357, 1, 65535), Rule::new(1005, 19, 1373, 1, 65535),
-    Rule::new(1005, 17, 1401, 1, 65535), Rule::new(1005, 18, 1427, 1, 65535), Rule::new(1005, 0, 1455, 1, 65535),
-    Rule::new(8202, 2, 1468, 1, 65535),
+static WORDED_ROWS: [Rule; 68] = [
+    Rule::new(0, 16, 0, 1, 65535), Rule::new(1, 25, 16, 1, 65535), Rule::new(1, 32, 57, 2, 65535),
+    Rule::new(1, 18, 93, 1, 65535), Rule::new(1, 20, 109, 1, 65535), Rule::new(1, 36, 136, 2, 65535),
+    Rule::new(1, 16, 159, 1, 65535), Rule::new(1, 17, 183, 1, 65535), Rule::new(1, 32, 211, 2, 65535),
+    Rule::new(1, 36, 233, 2, 65535), Rule::new(1, 32, 258, 2, 65535), Rule::new(1, 32, 283, 3, 65535),
+    Rule::new(1, 36, 297, 2, 11), Rule::new(1, 38, 320, 1, 65535), Rule::new(1, 28, 343, 1, 65535),
+    Rule::new(1, 30, 357, 1, 65535), Rule::new(1, 30, 398, 1, 65535), Rule::new(1, 29, 441, 1, 65535),
+    Rule::new(1, 32, 489, 2, 65535), Rule::new(1, 32, 529, 1, 65535), Rule::new(1, 26, 546, 1, 65535),
+    Rule::new(1, 33, 565, 1, 65535), Rule::new(1, 32, 579, 2, 65535), Rule::new(1, 37, 602, 3, 65535),
+    Rule::new(1, 34, 630, 3, 65535), Rule::new(1, 39, 643, 2, 24), Rule::new(1, 31, 660, 2, 24),
+    Rule::new(1, 34, 677, 2, 26), Rule::new(1, 34, 699, 2, 26), Rule::new(1, 39, 721, 2, 24),
+    Rule::new(1, 39, 740, 2, 24), Rule::new(1, 19, 756, 1, 65535), Rule::new(1, 22, 805, 1, 65535),
+    Rule::new(1, 24, 830, 1, 65535), Rule::new(1, 21, 855, 1, 65535), Rule::new(1, 23, 878, 1, 65535),
+    Rule::new(1, 27, 908, 1, 65535), Rule::new(1, 36, 932, 2, 65535), Rule::new(3, 16, 954, 1, 65535),
+    Rule::new(3, 17, 978, 1, 65535), Rule::new(3, 18, 1012, 1, 65535), Rule::new(4, 1, 1036, 1, 65535),
+    Rule::new(5, 19, 1042, 1, 65535), Rule::new(5, 18, 1088, 1, 65535), Rule::new(5, 17, 1135, 1, 65535),
+    Rule::new(5, 16, 1158, 1, 65535), Rule::new(7, 17, 1177, 1, 65535), Rule::new(7, 16, 1200, 1, 65535),
+    Rule::new(9, 1, 1225, 1, 65535), Rule::new(10, 16, 1237, 1, 65535), Rule::new(10, 17, 1256, 1, 65535),
+    Rule::new(12, 1, 1279, 1, 65535), Rule::new(12, 16, 1298, 1, 65535), Rule::new(15, 1, 1329, 1, 65535),
+    Rule::new(23, 1, 1348, 1, 65535), Rule::new(25, 1, 1363, 1, 65535), Rule::new(100, 1, 1379, 1, 65535),
+    Rule::new(100, 16, 1401, 1, 65535), Rule::new(517, 1, 1450, 1, 65535), Rule::new(778, 1, 1469, 1, 65535),
+    Rule::new(1002, 0, 1484, 1, 65535), Rule::new(1005, 0, 1509, 1, 65535), Rule::new(1005, 16, 1532, 1, 65535),
+    Rule::new(1005, 19, 1548, 1, 65535), Rule::new(1005, 17, 1576, 1, 65535), Rule::new(1005, 18, 1602, 1, 65535),
+    Rule::new(1005, 0, 1630, 1, 65535), Rule::new(8202, 2, 1643, 1, 65535),
 ];
-static WORDINGS: [u8; 1479] = *b"\
+static WORDINGS: [u8; 1654] = *b"\
 \x0fempty statement\
 \x28no connection to remote server available\
+\x22ON CONFLICT clause does not match \x00\
 \x0fbind parameters\
 \x1aleadership transfer failed\
 \x06index \x0f already exists\
@@ -204,6 +210,7 @@ static WORDINGS: [u8; 1479] = *b"\
 \x1bunrecognized schema version\
 \x14unrecognized token: \x00\
 \x08trigger \x0f already exists\
+\x17ambiguous column name: \x00\
 \x06table \x05 has \x00\
 \x06table \x0f already exists\
 \x16no more rows available\
@@ -211,14 +218,19 @@ static WORDINGS: [u8; 1479] = *b"\
 \x28cannot commit - no transaction is active\
 \x2acannot rollback - no transaction is active\
 \x2fcannot start a transaction within a transaction\
+\x26wrong number of arguments to function \x00\
 \x10incomplete input\
 \x12Resource not found\
 \x0dbarrier error\
 \x06near \"\x0f\": syntax error\
 \x12there is already a\x07 named \x00\
 \x08no such \x02: \x00\
+\x0fno such index: \x00\
 \x0fno such table: \x00\
 \x14no such table: main.\x00\
+\x14no such table: temp.\x00\
+\x11no such trigger: \x00\
+\x0eno such view: \x00\
 \x30rows yielded when none expected for EXEC request\
 \x18server ID already in use\
 \x18server role is not valid\
@@ -259,14 +271,14 @@ static WORDINGS: [u8; 1479] = *b"\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x6d4b2611beb6861, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 71] = [
+static META: [Meta; 72] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(0, 0x3a801, 1, 0, 65535, 5, 0),
     Meta::new(0, 0x39602, 16, 0, 65535, 22, 0),
-    Meta::new(1, 0x539801, 0, 0, 2, 5, 0),
+    Meta::new(1, 0x53a801, 0, 0, 2, 5, 0),
     Meta::new(1, 0x3a801, 3, 0, 65535, 5, 0),
     Meta::new(1, 0x39602, 16, 0, 65535, 22, 0),
     Meta::new(1, 0x39607, 17, 0, 65535, 95, 0),
@@ -291,6 +303,7 @@ static META: [Meta; 71] = [
     Meta::new(1, 0x3560c, 36, 0, 65535, 17, 0),
     Meta::new(1, 0x3560c, 37, 0, 65535, 17, 0),
     Meta::new(1, 0x45531a, 38, 0, 65535, 111, 2),
+    Meta::new(1, 0x3560b, 39, 0, 65535, 2, 0),
     Meta::new(2, 0x19805, 0, 0, 2, 1, 0),
     Meta::new(3, 0x579221, 0, 0, 2, 12, 0),
     Meta::new(3, 0x79221, 16, 0, 65535, 12, 0),
@@ -335,7 +348,7 @@ static META: [Meta; 71] = [
     Meta::new(10506, 0x45a318, 17, 0, 65535, 130, 0),
     Meta::new(10506, 0x459318, 18, 0, 65535, 130, 2),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 71] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 72] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 DQLITE_OK\0\
@@ -348,6 +361,7 @@ SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 DQLITE_ERROR\0\
+SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 SQLITE_ERROR\0\
@@ -410,11 +424,11 @@ SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 72] = [
+static NAMES_AT: [u32; 73] = [
     0, 10, 20, 30, 43, 56, 69, 82, 95, 108, 121, 134, 147, 160, 173, 186, 199, 212, 225, 238, 251, 264, 277, 290, 303,
-    316, 329, 342, 355, 369, 382, 395, 408, 421, 434, 446, 458, 470, 482, 497, 510, 525, 531, 548, 561, 574, 590, 606,
-    622, 636, 649, 661, 674, 685, 696, 717, 736, 749, 765, 778, 791, 804, 817, 830, 854, 883, 907, 928, 957, 986,
-    1015, 1044,
+    316, 329, 342, 355, 368, 382, 395, 408, 421, 434, 447, 459, 471, 483, 495, 510, 523, 538, 544, 561, 574, 587, 603,
+    619, 635, 649, 662, 674, 687, 698, 709, 730, 749, 762, 778, 791, 804, 817, 830, 843, 867, 896, 920, 941, 970, 999,
+    1028, 1057,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 pub(crate) static TEXTS: Strings = Strings::new("\
@@ -446,6 +460,7 @@ table {table} has no column named {column}\0\
 {thing} already exists\0\
 there is already a{thing} named {name}\0\
 no more rows available\0\
+no such index: {name}\0\
 \0\
 \0\
 failed to encode server\0\
@@ -490,17 +505,17 @@ disk I/O error\0\
 server has lost leadership\0\
 barrier error\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 72] = [
+static TEXTS_AT: [u32; 73] = [
     0, 1, 2, 18, 19, 20, 44, 72, 88, 137, 164, 187, 212, 242, 267, 308, 327, 351, 365, 413, 444, 467, 486, 500, 524,
-    567, 590, 629, 652, 653, 654, 678, 712, 736, 742, 761, 784, 831, 877, 878, 903, 926, 927, 928, 947, 970, 989,
-    1020, 1039, 1040, 1041, 1056, 1072, 1094, 1143, 1162, 1177, 1178, 1203, 1204, 1220, 1246, 1274, 1302, 1313, 1314,
-    1325, 1326, 1342, 1357, 1384, 1398,
+    567, 590, 629, 652, 674, 675, 676, 700, 734, 758, 764, 783, 806, 853, 899, 900, 925, 948, 949, 950, 969, 992,
+    1011, 1042, 1061, 1062, 1063, 1078, 1094, 1116, 1165, 1184, 1199, 1200, 1225, 1226, 1242, 1268, 1296, 1324, 1335,
+    1336, 1347, 1348, 1364, 1379, 1406, 1420,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the server reported a failure without a code; see the error message for details, and verify any write before retrying\0\
 the statement was empty or only a comment, so nothing ran; send an SQL statement\0\
-a node call failed because of an address, directory, lock or Raft error; see `dqlite_node_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover\0\
+a node call failed; see `dqlite_node_errmsg`, then recreate the node unless it is still running, as it is after a failed handover, which may have moved the leader\0\
 the real error is unknown, because dqlite's clients report the column count of a failed query as its code; verify any write before retrying\0\
 nothing ran because the SQL contains several statements, or a RETURNING statement could not acquire a lock; send one statement at a time or, if you sent only one, retry it later\0\
 the request's schema version is too new for the server; fall back to version 0\0\
@@ -525,6 +540,7 @@ the table has no such column; check the column name\0\
 the table, index, view or trigger already exists, possibly from an earlier attempt; inspect the existing object, or use a different name\0\
 a table or index already has this name; choose a different name\0\
 raft rejected the statement before replicating it; find the leader and retry\0\
+the index, view or trigger does not exist; create it or check the name\0\
 the API was misused, for example by calling a setter on a running node or passing an out-of-range value; fix the calling code\0\
 the library ran out of memory; free memory, then recreate the node\0\
 the server ran out of memory while encoding the member list; retry later\0\
@@ -569,20 +585,20 @@ the leader stepped down during the write and reported a disk error; find the new
 leadership was lost during a membership change; check the member list on the new leader\0\
 leadership was lost before the query ran; retry on the new leader\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 72] = [
-    0, 40, 158, 239, 434, 574, 752, 831, 906, 1023, 1141, 1275, 1421, 1572, 1624, 1723, 1820, 1911, 2029, 2105, 2241,
-    2295, 2383, 2460, 2635, 2687, 2824, 2888, 2965, 3091, 3158, 3231, 3300, 3364, 3486, 3599, 3646, 3712, 3798, 3952,
-    4040, 4116, 4171, 4300, 4399, 4488, 4603, 4726, 4798, 4868, 4923, 5011, 5112, 5245, 5382, 5488, 5591, 5673, 5729,
-    5840, 5915, 5988, 6074, 6141, 6215, 6328, 6395, 6532, 6662, 6787, 6875, 6941,
+static MESSAGES_AT: [u32; 73] = [
+    0, 40, 158, 239, 402, 542, 720, 799, 874, 991, 1109, 1243, 1389, 1540, 1592, 1691, 1788, 1879, 1997, 2073, 2209,
+    2263, 2351, 2428, 2603, 2655, 2792, 2856, 2933, 3004, 3130, 3197, 3270, 3339, 3403, 3525, 3638, 3685, 3751, 3837,
+    3991, 4079, 4155, 4210, 4339, 4438, 4527, 4642, 4765, 4837, 4907, 4962, 5050, 5151, 5284, 5421, 5527, 5630, 5712,
+    5768, 5879, 5954, 6027, 6113, 6180, 6254, 6367, 6434, 6571, 6701, 6826, 6914, 6980,
 ];
 static NAME_SLOTS: [Slot; 28] = [
-    Slot::new(355, 13, 28), Slot::new(765, 12, 58), Slot::new(0, 9, 0), Slot::new(649, 11, 50),
-    Slot::new(548, 12, 43), Slot::new(696, 20, 54), Slot::new(883, 23, 65), Slot::new(928, 28, 67),
-    Slot::new(830, 23, 63), Slot::new(622, 13, 48), Slot::new(661, 12, 51), Slot::new(574, 15, 45),
-    Slot::new(736, 12, 56), Slot::new(636, 12, 49), Slot::new(30, 12, 3), Slot::new(369, 12, 29),
-    Slot::new(606, 15, 47), Slot::new(525, 5, 41), Slot::new(421, 12, 33), Slot::new(434, 11, 34),
-    Slot::new(749, 15, 57), Slot::new(482, 14, 38), Slot::new(674, 10, 52), Slot::new(717, 18, 55),
-    Slot::new(854, 28, 64), Slot::new(497, 12, 39), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
+    Slot::new(368, 13, 29), Slot::new(778, 12, 59), Slot::new(0, 9, 0), Slot::new(662, 11, 51),
+    Slot::new(561, 12, 44), Slot::new(709, 20, 55), Slot::new(896, 23, 66), Slot::new(941, 28, 68),
+    Slot::new(843, 23, 64), Slot::new(635, 13, 49), Slot::new(674, 12, 52), Slot::new(587, 15, 46),
+    Slot::new(749, 12, 57), Slot::new(649, 12, 50), Slot::new(30, 12, 3), Slot::new(382, 12, 30),
+    Slot::new(619, 15, 48), Slot::new(538, 5, 42), Slot::new(434, 12, 34), Slot::new(447, 11, 35),
+    Slot::new(762, 15, 58), Slot::new(495, 14, 39), Slot::new(687, 10, 53), Slot::new(730, 18, 56),
+    Slot::new(867, 28, 65), Slot::new(510, 12, 40), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     65535, 2, 0, 65532, 16, 20, 0, 0, 1, 0, 0, 0, 7, 8, 0, 0, 0, 0, 11, 0, 20, 65532, 0, 0, 19, 13, 0, 0, 13, 6, 0, 0,

@@ -17,6 +17,10 @@
 //! TOOBIG, MISMATCH, CONSTRAINT_DATATYPE, CORRUPT_INDEX or CORRUPT_VTAB, the statement's earlier changes
 //! can remain, and COMMIT stores them. These codes are in doubt, except in the context [`UNDONE`].
 //!
+//! The verdicts assume the Unix VFS, and that a WAL hook always returns SQLITE_OK: the hook runs after the
+//! commit, but its result becomes the statement's. They also assume that a virtual table does not pass on
+//! an error such as "no such table" from SQL of its own, so roll back a transaction after any ERROR.
+//!
 //! The values of `lost` come from SQLite's `sqlite3VdbeHalt` and were checked with
 //! `sqlite3_get_autocommit`. IOERR always rolls back the open transaction. NOMEM and FULL do so if the
 //! statement cannot be rolled back alone, and INTERRUPT if the statement writes. After BUSY and LOCKED the
@@ -384,66 +388,73 @@ pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 61] = [
-    Edge::new(32, 1, 2, 0, 255), Edge::new(109, 34, 36, 27, 255), Edge::new(117, 53, 56, 45, 255),
-    Edge::new(101, 43, 44, 34, 255), Edge::new(119, 5, 7, 5, 255), Edge::new(11, 0, 34, 65535, 0),
-    Edge::new(116, 43, 49, 39, 255), Edge::new(103, 1, 5, 65535, 0), Edge::new(26, 0, 58, 47, 255),
-    Edge::new(117, 1, 13, 65535, 8), Edge::new(120, 1, 16, 13, 255), Edge::new(100, 31, 32, 24, 255),
-    Edge::new(13, 0, 38, 29, 255), Edge::new(110, 43, 47, 37, 255), Edge::new(116, 13, 15, 12, 255),
-    Edge::new(20, 0, 51, 41, 255), Edge::new(110, 27, 28, 21, 255), Edge::new(107, 43, 46, 36, 255),
-    Edge::new(116, 24, 26, 20, 255), Edge::new(17, 0, 41, 32, 255), Edge::new(14, 0, 39, 30, 255),
-    Edge::new(23, 0, 53, 65535, 1), Edge::new(12, 0, 37, 28, 255), Edge::new(6, 0, 24, 65535, 9),
-    Edge::new(105, 43, 45, 35, 255), Edge::new(115, 24, 25, 19, 255), Edge::new(15, 0, 40, 31, 255),
-    Edge::new(99, 9, 10, 7, 255), Edge::new(111, 27, 29, 22, 255), Edge::new(99, 13, 14, 10, 255),
-    Edge::new(100, 34, 35, 26, 255), Edge::new(111, 43, 48, 38, 255), Edge::new(5, 0, 21, 65535, 0),
-    Edge::new(21, 0, 52, 42, 255), Edge::new(99, 21, 22, 17, 255), Edge::new(111, 1, 9, 65535, 7),
-    Edge::new(18, 0, 42, 33, 255), Edge::new(10, 0, 31, 65535, 0), Edge::new(100, 21, 23, 18, 255),
-    Edge::new(7, 0, 27, 65535, 0), Edge::new(110, 31, 33, 25, 255), Edge::new(97, 5, 6, 4, 255),
-    Edge::new(25, 0, 57, 46, 255), Edge::new(4, 0, 18, 65535, 0), Edge::new(99, 53, 54, 43, 255),
-    Edge::new(115, 9, 12, 9, 255), Edge::new(1, 0, 1, 65535, 4), Edge::new(99, 1, 3, 1, 255),
-    Edge::new(117, 43, 50, 40, 255), Edge::new(19, 0, 43, 65535, 4), Edge::new(113, 18, 20, 16, 255),
-    Edge::new(3, 0, 17, 14, 255), Edge::new(109, 1, 8, 6, 255), Edge::new(97, 18, 19, 15, 255),
-    Edge::new(101, 1, 4, 3, 255), Edge::new(114, 9, 11, 8, 255), Edge::new(8, 0, 30, 23, 255),
-    Edge::new(111, 53, 55, 44, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 65] = [
+    Edge::new(116, 47, 53, 43, 255), Edge::new(111, 15, 19, 16, 255), Edge::new(99, 25, 26, 21, 255),
+    Edge::new(8, 0, 34, 27, 255), Edge::new(100, 35, 36, 28, 255), Edge::new(109, 38, 40, 31, 255),
+    Edge::new(110, 47, 51, 41, 255), Edge::new(105, 15, 17, 14, 255), Edge::new(110, 35, 37, 29, 255),
+    Edge::new(105, 3, 4, 1, 255), Edge::new(105, 1, 6, 3, 255), Edge::new(97, 15, 16, 13, 255),
+    Edge::new(25, 0, 61, 50, 255), Edge::new(110, 1, 8, 65535, 7), Edge::new(117, 3, 5, 2, 255),
+    Edge::new(111, 47, 52, 42, 255), Edge::new(14, 0, 43, 34, 255), Edge::new(99, 1, 2, 0, 255),
+    Edge::new(116, 28, 30, 24, 255), Edge::new(111, 57, 59, 48, 255), Edge::new(115, 8, 11, 8, 255),
+    Edge::new(101, 1, 3, 65535, 0), Edge::new(111, 31, 33, 26, 255), Edge::new(13, 0, 42, 33, 255),
+    Edge::new(26, 0, 62, 51, 255), Edge::new(5, 0, 25, 65535, 0), Edge::new(23, 0, 57, 65535, 1),
+    Edge::new(111, 1, 13, 10, 255), Edge::new(105, 47, 49, 39, 255), Edge::new(18, 0, 46, 37, 255),
+    Edge::new(110, 15, 18, 15, 255), Edge::new(110, 31, 32, 25, 255), Edge::new(117, 57, 60, 49, 255),
+    Edge::new(99, 8, 9, 6, 255), Edge::new(117, 47, 54, 44, 255), Edge::new(10, 0, 35, 65535, 0),
+    Edge::new(100, 25, 27, 22, 255), Edge::new(108, 1, 7, 5, 255), Edge::new(114, 15, 20, 17, 255),
+    Edge::new(114, 1, 14, 11, 255), Edge::new(15, 0, 44, 35, 255), Edge::new(4, 0, 22, 65535, 0),
+    Edge::new(117, 8, 12, 9, 255), Edge::new(7, 0, 31, 65535, 0), Edge::new(20, 0, 55, 45, 255),
+    Edge::new(114, 8, 10, 7, 255), Edge::new(107, 47, 50, 40, 255), Edge::new(17, 0, 45, 36, 255),
+    Edge::new(99, 57, 58, 47, 255), Edge::new(115, 1, 15, 65535, 9), Edge::new(1, 0, 1, 65535, 3),
+    Edge::new(100, 38, 39, 30, 255), Edge::new(6, 0, 28, 65535, 9), Edge::new(19, 0, 47, 65535, 4),
+    Edge::new(113, 22, 24, 20, 255), Edge::new(101, 47, 48, 38, 255), Edge::new(12, 0, 41, 32, 255),
+    Edge::new(3, 0, 21, 18, 255), Edge::new(97, 22, 23, 19, 255), Edge::new(115, 28, 29, 23, 255), Edge::EMPTY,
+    Edge::new(21, 0, 56, 46, 255), Edge::EMPTY, Edge::EMPTY, Edge::new(11, 0, 38, 65535, 0),
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
-    13, 23, 1, 0, 65522, 1, 32, 26, 0, 65520, 0, 7, 0, 11, 0, 24, 0, 65532, 0, 0, 21, 0, 0, 65522, 0, 9, 5, 23, 13, 0,
-    38, 0, 2, 0, 23, 28, 0, 0, 0, 21, 13, 16, 2, 30, 34, 65535, 0, 45, 0, 0, 23, 65517, 0, 0, 39, 36, 0, 50, 50, 32,
-    45, 50, 10, 0,
+    0, 65501, 65516, 65496, 2, 65530, 24, 19, 0, 0, 65533, 65509, 0, 65520, 34, 15, 65516, 10, 65531, 0, 25, 0, 65527,
+    65519, 65525, 65504, 7, 43, 65519, 0, 4, 11, 30, 7, 0, 0, 8, 0, 0, 65529, 0, 65516, 0, 0, 32, 28, 0, 49, 0, 7, 45,
+    8, 0, 0, 13, 0, 35, 0, 17, 0, 65528, 0, 6, 27,
 ];
-static WORDED_ROWS: [Rule; 48] = [
-    Rule::new(1, 4, 0, 2, 65535), Rule::new(1, 4, 23, 2, 65535), Rule::new(1, 4, 45, 3, 65535),
-    Rule::new(1, 4, 59, 2, 2), Rule::new(1, 4, 82, 2, 65535), Rule::new(1, 4, 107, 2, 65535),
-    Rule::new(1, 4, 147, 1, 65535), Rule::new(1, 4, 164, 1, 65535), Rule::new(1, 4, 205, 1, 65535),
-    Rule::new(1, 4, 248, 1, 65535), Rule::new(1, 4, 296, 2, 65535), Rule::new(1, 4, 326, 2, 65535),
-    Rule::new(1, 5, 343, 3, 11), Rule::new(1, 4, 362, 2, 65535), Rule::new(3, 0, 385, 1, 65535),
-    Rule::new(4, 0, 410, 1, 65535), Rule::new(4, 0, 432, 1, 65535), Rule::new(5, 0, 446, 2, 65535),
-    Rule::new(5, 0, 484, 1, 65535), Rule::new(6, 0, 503, 2, 65535), Rule::new(6, 0, 532, 2, 65535),
-    Rule::new(7, 0, 558, 1, 65535), Rule::new(7, 0, 571, 1, 65535), Rule::new(8, 0, 585, 1, 65535),
-    Rule::new(10, 0, 622, 1, 65535), Rule::new(10, 0, 637, 1, 65535), Rule::new(11, 0, 650, 1, 65535),
-    Rule::new(11, 0, 683, 2, 65535), Rule::new(12, 0, 711, 1, 65535), Rule::new(13, 0, 729, 1, 65535),
-    Rule::new(14, 0, 754, 1, 65535), Rule::new(15, 0, 783, 1, 65535), Rule::new(17, 0, 800, 1, 65535),
-    Rule::new(18, 0, 828, 1, 65535), Rule::new(19, 0, 851, 2, 65535), Rule::new(19, 0, 878, 1, 65535),
-    Rule::new(19, 0, 908, 2, 65535), Rule::new(19, 0, 933, 2, 65535), Rule::new(19, 0, 961, 2, 65535),
-    Rule::new(19, 0, 976, 1, 65535), Rule::new(19, 0, 994, 2, 65535), Rule::new(20, 0, 1020, 1, 65535),
-    Rule::new(21, 0, 1038, 1, 65535), Rule::new(23, 0, 1072, 2, 65535), Rule::new(23, 0, 1098, 2, 65535),
-    Rule::new(23, 0, 1114, 1, 65535), Rule::new(25, 0, 1135, 1, 65535), Rule::new(26, 0, 1161, 1, 65535),
+static WORDED_ROWS: [Rule; 52] = [
+    Rule::new(1, 4, 0, 2, 65535), Rule::new(1, 4, 36, 2, 65535), Rule::new(1, 4, 59, 2, 65535),
+    Rule::new(1, 4, 81, 2, 65535), Rule::new(1, 4, 106, 3, 65535), Rule::new(1, 4, 120, 2, 4),
+    Rule::new(1, 4, 143, 1, 65535), Rule::new(1, 4, 184, 1, 65535), Rule::new(1, 4, 227, 1, 65535),
+    Rule::new(1, 4, 275, 2, 65535), Rule::new(1, 4, 315, 1, 65535), Rule::new(1, 4, 332, 2, 65535),
+    Rule::new(1, 4, 355, 2, 65535), Rule::new(1, 5, 372, 3, 12), Rule::new(1, 4, 391, 2, 65535),
+    Rule::new(1, 4, 407, 2, 65535), Rule::new(1, 4, 424, 2, 65535), Rule::new(1, 4, 454, 2, 65535),
+    Rule::new(3, 0, 473, 1, 65535), Rule::new(4, 0, 498, 1, 65535), Rule::new(4, 0, 520, 1, 65535),
+    Rule::new(5, 0, 534, 2, 65535), Rule::new(5, 0, 572, 1, 65535), Rule::new(6, 0, 591, 2, 65535),
+    Rule::new(6, 0, 620, 2, 65535), Rule::new(7, 0, 646, 1, 65535), Rule::new(7, 0, 659, 1, 65535),
+    Rule::new(8, 0, 673, 1, 65535), Rule::new(10, 0, 710, 1, 65535), Rule::new(10, 0, 725, 1, 65535),
+    Rule::new(11, 0, 738, 1, 65535), Rule::new(11, 0, 771, 2, 65535), Rule::new(12, 0, 799, 1, 65535),
+    Rule::new(13, 0, 817, 1, 65535), Rule::new(14, 0, 842, 1, 65535), Rule::new(15, 0, 871, 1, 65535),
+    Rule::new(17, 0, 888, 1, 65535), Rule::new(18, 0, 916, 1, 65535), Rule::new(19, 0, 939, 2, 65535),
+    Rule::new(19, 0, 966, 1, 65535), Rule::new(19, 0, 996, 2, 65535), Rule::new(19, 0, 1021, 2, 65535),
+    Rule::new(19, 0, 1049, 2, 65535), Rule::new(19, 0, 1064, 1, 65535), Rule::new(19, 0, 1082, 2, 65535),
+    Rule::new(20, 0, 1108, 1, 65535), Rule::new(21, 0, 1126, 1, 65535), Rule::new(23, 0, 1160, 2, 65535),
+    Rule::new(23, 0, 1186, 2, 65535), Rule::new(23, 0, 1202, 1, 65535), Rule::new(25, 0, 1223, 1, 65535),
+    Rule::new(26, 0, 1249, 1, 65535),
 ];
-static WORDINGS: [u8; 1184] = *b"\
-\x06near \"\x0f\": syntax error\
+static WORDINGS: [u8; 1272] = *b"\
+\x22ON CONFLICT clause does not match \x00\
+\x06index \x0f already exists\
 \x14unrecognized token: \x00\
+\x17ambiguous column name: \x00\
 \x06table \x05 has \x00\
 \x06table \x0f already exists\
-\x17ambiguous column name: \x00\
-\x26wrong number of arguments to function \x00\
-\x10incomplete input\
 \x28cannot commit - no transaction is active\
 \x2acannot rollback - no transaction is active\
 \x2fcannot start a transaction within a transaction\
-\x1cno such collation sequence: \x00\
+\x26wrong number of arguments to function \x00\
+\x10incomplete input\
+\x06near \"\x0f\": syntax error\
 \x0fno such table: \x00\
 \x0fno such table: \x01.\x00\
-\x06index \x0f already exists\
+\x0eno such view: \x00\
+\x0fno such index: \x00\
+\x1cno such collation sequence: \x00\
+\x11no such trigger: \x00\
 \x18access permission denied\
 \x15abort due to ROLLBACK\
 \x0dquery aborted\
@@ -481,7 +492,7 @@ static WORDINGS: [u8; 1184] = *b"\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 127] = [

@@ -274,7 +274,7 @@ fn context_disambiguates_a_number_with_several_meanings() {
         ("fauna:0@404", "not_found", Effect::MAYBE_APPLIED),
         ("jetstream:0@429", "throttled", Effect::MAYBE_APPLIED),
         ("jetstream:10037@404", "not_found", Effect::NOT_APPLIED),
-        ("dqlite:1", "unknown", Effect::NOT_APPLIED),
+        ("dqlite:1", "unknown", Effect::MAYBE_APPLIED),
         ("dqlite:0@1", "unknown", Effect::MAYBE_APPLIED), // depends on the text
         ("dqlite:0@16", "invalid_argument", Effect::NOT_APPLIED),
         ("dqlite:12@1", "session_expired", Effect::NOT_APPLIED),
