@@ -13,7 +13,7 @@ import scenario
 from nodes import *
 from process import NotYet, frozen, until
 
-NOT_LEADER, LEADERSHIP_LOST, NOT_FOUND = 10250, 10506, 12
+NOT_LEADER, NOT_FOUND = 10250, 12
 DISK_FULL = 778 if OLD else 10  # SQLITE_IOERR_WRITE or SQLITE_IOERR
 numbers = itertools.count(9)  # unique IDs for rows and members
 shown = {}  # label -> failure
@@ -121,6 +121,16 @@ def insert():
     )
 
 
+def insert_returning():
+    """Checks the bytes with which the fault matrix imitates this release."""
+    n, what = next(numbers), "INSERT with RETURNING, followers frozen"
+    request = QUERY_SQL, word(0), text(f"INSERT INTO log VALUES ({n}) {RETURNING}")
+    if not with_frozen_followers(what, request, lambda link: rows(link, n) > 0):
+        return None
+    assert shown[what].data == leadership_lost_after(returned_row(n)), shown[what].data.hex(" ", 8)
+    return True
+
+
 def add():
     member = absent_member(next(numbers))
     return with_frozen_followers(
@@ -179,7 +189,8 @@ until("leadership moves away and back", leadership_moves_away_and_back)
 for _ in range(3):
     until("leadership is lost under INSERT", insert)
 until("leadership is lost under ADD", add)
-if not OLD:  # 1.18.3 and later interrupt the statement
-    until("a statement is interrupted", interrupted)
+if not OLD:
+    until("leadership is lost under RETURNING", insert_returning)
+    until("a statement is interrupted", interrupted)  # since 1.18.3
 for _, code, applied in sorted(effects):
     scenario.effect_seen(derrno.Status.parse(code.split()[0]), applied)

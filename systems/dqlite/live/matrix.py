@@ -1,18 +1,19 @@
 """The fault matrix's backend for dqlite: three nodes, and a database for each cell."""
 
+import collections
 import contextlib
 import re
-import struct
 import subprocess
 
 import nodes
+import wire
 from model import NO_SESSION, Backend
 from process import ROOT, TIMEOUT, NotYet, free_port, until
-from wire import EXEC, EXEC_SQL, VERSION, Link, leader, pkg_config, word
+from relay import REQUESTS
+from wire import EXEC, EXEC_SQL, HEADER, OLD, VERSION, Link, leader, pkg_config, word
 
 LATENCY_MS = 500  # so high that a busy machine causes no election
 SNAPSHOT_THRESHOLD = 1 << 20  # never reached
-HEADER = struct.Struct("<IB3x")  # the number of words, and the type
 DEFERRED = """CREATE TABLE parent (id INTEGER PRIMARY KEY);
 CREATE TABLE child (id REFERENCES parent DEFERRABLE INITIALLY DEFERRED);
 CREATE TRIGGER a AFTER INSERT ON log WHEN NEW.n + 0 = {0} BEGIN INSERT INTO child VALUES (1); END;
@@ -24,8 +25,39 @@ def recipe_schema():
     return "".join(re.findall('"(.*)"', re.search(r'SCHEMA\[\] =(.*?");\n', source, re.S)[1]))
 
 
+class Returning:
+    """Gives one connection the RETURNING of dqlite 1.18, because 1.11 would not store the write.
+    The node executes the statement without that clause, and its result is replaced with a row.
+    """
+
+    def __init__(self):
+        self.has_version, self.partial, self.row = False, b"", None
+
+    def request(self, data):
+        data, ready = self.partial + data, b""
+        if not self.has_version:
+            ready, data, self.has_version = data[:8], data[8:], True
+        while len(data) >= HEADER.size:
+            words, kind = HEADER.unpack_from(data)
+            if len(data) < (size := HEADER.size + 8 * words):
+                break
+            request, data = data[:size], data[size:]
+            clause = wire.RETURNING.encode()
+            if kind == wire.QUERY_SQL and clause in request:
+                self.row = wire.returned_row(int(re.search(rb"\((\d+)\)", request)[1]))
+                body = request[HEADER.size :].replace(clause, b" " * len(clause))
+                request = wire.message(EXEC_SQL, body)
+            ready += request
+        self.partial = data
+        return ready
+
+    def response(self, data):
+        row, self.row = self.row, None
+        return row if row and HEADER.unpack_from(data)[1] == wire.RESULT else data
+
+
 class Servers(Backend):
-    title = f"dqlite {VERSION}"
+    title, is_documented = f"dqlite {VERSION}", OLD
     absent = NO_SESSION | {"commit_conflict": "a database has one writer at a time"}
 
     def __init__(self, directory):
@@ -34,6 +66,7 @@ class Servers(Backend):
         source = ROOT / "systems/dqlite/live/node.c"
         subprocess.run(["gcc", source, "-o", program, *flags], check=True)
         self.ports = [free_port() for _ in range(3)]
+        self.returning = collections.defaultdict(Returning)  # by connection
         nodes.start(program, directory, *self.ports, settings=(LATENCY_MS, SNAPSHOT_THRESHOLD))
 
     def on_leader(self, cell, method, sql):
@@ -57,6 +90,15 @@ class Servers(Backend):
             response = response.replace(b":%d\0" % relay.target, b":%d\0" % relay.port)
         return response
 
+    def translate(self, cell, connection, direction, data):
+        if not OLD or cell.write != "returning":
+            return data
+        returning = self.returning[connection]
+        return returning.request(data) if direction == REQUESTS else returning.response(data)
+
+    def misframed_failure(self, reply):
+        return wire.leadership_lost_after(reply)
+
     def is_write(self, cell, request):
         return super().is_write(cell, request) or word(int(cell.key)) in request
 
@@ -67,7 +109,7 @@ class Servers(Backend):
         while len(sent) > HEADER.size:
             words, kind = HEADER.unpack_from(sent)
             sent = sent[HEADER.size + 8 * words :]
-        return kind in (EXEC, EXEC_SQL)
+        return kind in (EXEC, EXEC_SQL) or (cell.write, kind) == ("returning", wire.QUERY_SQL)
 
     def count(self, cell, key):
         rows = "SELECT n FROM log UNION ALL SELECT id FROM orders"

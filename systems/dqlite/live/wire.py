@@ -9,6 +9,11 @@ from process import NotYet
 
 LEADER, _, HEARTBEAT, OPEN, PREPARE, EXEC, QUERY, FINALIZE, EXEC_SQL, QUERY_SQL = range(10)
 ADD, ASSIGN, REMOVE, DUMP, CLUSTER, TRANSFER, DESCRIBE = range(12, 19)
+FAILURE, RESULT, ROWS = 0, 6, 7  # responses
+HEADER = struct.Struct("<IB3x")  # the number of words, and the type
+END_OF_ROWS = b"\xff" * 8
+LEADERSHIP_LOST = 10506
+RETURNING = "RETURNING n, n, n, n, n"  # a client takes five columns for SQLITE_BUSY
 
 
 def pkg_config(*options):
@@ -29,6 +34,25 @@ def text(value):
     return data + bytes(-len(data) % 8)
 
 
+def message(kind, *body):
+    body = b"".join(body)
+    return HEADER.pack(len(body) // 8, kind) + body
+
+
+def returned_row(n):
+    """Returns the response to an INSERT of `n` with RETURNING."""
+    five_integers = word(0x11111)  # four bits for each type
+    return message(ROWS, word(5), 5 * text("n"), five_integers, 5 * word(n), END_OF_ROWS)
+
+
+def leadership_lost_after(rows):
+    """Returns what dqlite 1.18.6 sends instead of `rows` if it cannot confirm their write.
+    cluster.py compares this with a real node's response.
+    """
+    partial_result = rows[HEADER.size :].removesuffix(END_OF_ROWS)
+    return message(FAILURE, partial_result, word(LEADERSHIP_LOST), text("leadership lost"))
+
+
 class Link:
     """A connection to a node."""
 
@@ -39,8 +63,7 @@ class Link:
             self.must(OPEN, text(database), word(0), text(""))
 
     def send(self, kind, *body):
-        body = b"".join(body)
-        self.socket.sendall(struct.pack("<IBBH", len(body) // 8, kind, 0, 0) + body)
+        self.socket.sendall(message(kind, *body))
 
     def ask(self, kind, *body):
         """Sends a request and returns the complete reply. Raises EOFError if the node closes the

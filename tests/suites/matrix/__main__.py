@@ -159,7 +159,9 @@ def run_system(name, commands, directory, options):
     counts = f"{len(system.passed)} cells passed, {len(system.failed)} failed"
     print(f"{name}: {counts} in {time.monotonic() - started:.0f} s", *system.failed, sep="\n  ")
     is_ok = system.passed and not system.failed
-    if is_ok and options.client in ("all", name) and options.write == options.fault == "all":
+    if not backend.is_documented:
+        print(f"{backend.title} is not the build in {table.PAGE.name}, so its table is not checked")
+    elif is_ok and options.client in ("all", name) and options.write == options.fault == "all":
         is_ok = table.is_current(name, table.results(backend, clients), options.record)
     process.exit_now(0 if is_ok else 1)
 

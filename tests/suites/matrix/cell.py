@@ -84,6 +84,8 @@ class Cell:
         ]
 
     def _intercept(self, connection, direction, data):
+        if data and not (data := self.backend.translate(self, connection, direction, data)):
+            return data  # the backend waits for the rest of a message
         if direction == RESPONSES and data:
             if self.delay:
                 time.sleep(self.delay)

@@ -27,6 +27,8 @@ def fault(function):
 
 
 def applies(name, client, write):
+    if write == "returning" or name == "reply_misframed":
+        return write == "returning" and name in ("none", "reply_misframed")
     if name == "before_commit":
         return write in client.transactions
     if name in ("window_ends", "resumed_late"):  # the other recipes use keys that never expire
@@ -276,6 +278,13 @@ def reply_partial(cell):
 @fault
 def reply_fatal(cell):
     Trap(cell, holds_request=False).close_with(cell.backend.fatal_error())
+    cell.finish()
+
+
+@fault
+def reply_misframed(cell):
+    trap = Trap(cell, holds_request=False)
+    trap.close_with(cell.backend.misframed_failure(trap.reply))
     cell.finish()
 
 

@@ -24,6 +24,7 @@ OPTIONAL = {
     "rival": ("occupy", "no recipe competes for a name"),
     "rival_reply_lost": ("occupy", "no recipe competes for a name"),
     "reply_fatal": ("fatal_error", "specific to PostgreSQL"),
+    "reply_misframed": ("misframed_failure", "specific to dqlite"),
     "reply_foreign": ("answer_as_stranger", "only the server can reply"),
 }
 
@@ -71,6 +72,7 @@ class Backend:
     """
 
     title = ""  # for the table, with the version: "ZooKeeper 3.9.6"
+    is_documented = True  # False for another build than the one in the table
     ports = ()  # the ports that clients connect to
     framing = None  # a key of relay.FRAMINGS
     # Whether a connection remains usable after one message is lost. Otherwise it stays silent.
@@ -100,6 +102,10 @@ class Backend:
     def rewrite(self, cell, response):
         """Replaces the servers' addresses in a response with those of the cell's relays."""
         return response
+
+    def translate(self, cell, connection, direction, data):
+        """Imitates another release of the server. Returns the bytes that replace `data`."""
+        return data
 
     def is_write(self, cell, request):
         """Returns whether a request carries `cell.key`."""
