@@ -3,6 +3,9 @@
 //
 // It knows the errors of net, syscall and context. For a client's errors, also import the
 // subpackage nats, zookeeper or dqlite for its side effect. For your own, see [WithKind].
+//
+// For common writes, use a ready-made call instead of a Request. They are in the package dqlite,
+// and in the modules derrnonats and derrnozk.
 package derrno
 
 import (
@@ -143,7 +146,7 @@ func (s Status) Message() string {
 	} else if !s.Unlisted() {
 		return ""
 	}
-	return string(stopUnlisted)
+	return stopMessages[StopUnlisted]
 }
 
 // String returns the code, such as "zookeeper:-101 NONODE", or else the kind.

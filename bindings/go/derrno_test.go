@@ -12,11 +12,12 @@ import (
 	"net"
 	"net/url"
 	"os"
+	"strconv"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
 
-	_ "example.com/derrno/bindings/go/dqlite"
 	"example.com/derrno/bindings/go/internal/table"
 	_ "example.com/derrno/bindings/go/nats"
 	_ "example.com/derrno/bindings/go/zookeeper"
@@ -41,6 +42,19 @@ type list []error
 func (l list) Error() string          { return "list" }
 func (l list) Unwrap() error          { return l[len(l)-1] }
 func (l list) WrappedErrors() []error { return l }
+
+// A labeled error classifies itself, and may have a cause.
+type labeled struct{ cause error }
+
+func (l labeled) Error() string   { return "labeled" }
+func (l labeled) Unwrap() error   { return l.cause }
+func (l labeled) ErrorKind() Kind { return KindUnavailable }
+
+// gaveUp is a timeout that wraps the error of an earlier try.
+type gaveUp struct{ error }
+
+func (g gaveUp) Unwrap() error { return g.error }
+func (g gaveUp) Timeout() bool { return true }
 
 type userText string
 
@@ -81,13 +95,17 @@ func TestFromError(t *testing.T) {
 		{fmt.Errorf("%v: %w", rejected, timeout), "nats:26 NATS_TIMEOUT", DoubtUnknown},
 		{fmt.Errorf("%w; undo: %w", mine, rejected), "zookeeper:-110 NODEEXISTS", DoubtUnknown},
 		{fmt.Errorf("%w: %w", rejected, mine), "zookeeper:-110 NODEEXISTS", DoubtUnknown},
-		{fmt.Errorf("%w: %w", once(OpWrite, mine), rejected), "zookeeper:-110 NODEEXISTS", DoubtUnknown},
+		{fmt.Errorf("%w: %w", once(OpSingleWrite, mine), rejected), "zookeeper:-110 NODEEXISTS", DoubtUnknown},
 		{WithKind(mine, KindThrottled), "throttled", 0},
+		{WithKind(fmt.Errorf("key: %w", mine), KindThrottled), "throttled", DoubtUnknown},
+		{WithKind(errors.Join(mine, mine), KindThrottled), "throttled", DoubtUnknown},
+		{labeled{}, "unavailable", 0},
+		{gaveUp{rejected}, "zookeeper:-110 NODEEXISTS", DoubtUnknown},
 		{WithKind(mine, KindOK), "unknown", DoubtUnknown},
 		{WithKind(mine, 200), "unknown", DoubtUnknown},
 		{WithKind(WithKind(mine, KindTimeout), KindBusy), "busy", DoubtUnknown},
 		{WithKind(WithFacts(mine, FactResent), KindBusy), "busy", DoubtEarlierCopy},
-		{WithKind(once(OpWrite, mine), KindBusy), "busy", DoubtUnknown},
+		{WithKind(once(OpSingleWrite, mine), KindBusy), "busy", DoubtUnknown},
 		{list{timeout, nil, rejected}, "zookeeper:-110 NODEEXISTS", DoubtUnknown},
 		{WithFacts(timeout, FactNotSent), "nats:26 NATS_TIMEOUT", 0},
 		{WithFacts(WithFacts(rejected, FactResent), FactSentOnce), "zookeeper:-110 NODEEXISTS", DoubtEarlierCopy},
@@ -114,7 +132,8 @@ func TestUnknownErrorsAreInDoubtAndNotRetried(t *testing.T) {
 // once returns the outcome of a request that is cancelled during an attempt with this result.
 func once(op Operation, result error) error {
 	ctx, cancel := context.WithCancel(context.Background())
-	return Request{Operation: op, Send: func(context.Context) error { cancel(); return result }}.Do(ctx)
+	send := func(context.Context) error { cancel(); return result }
+	return Request{Operation: op, Timeout: Forever, Send: send}.Do(ctx)
 }
 
 var samples = []error{
@@ -126,12 +145,15 @@ var samples = []error{
 func TestWrappingKeepsTheVerdict(t *testing.T) {
 	for _, err := range samples {
 		s := FromError(err)
-		for _, wrapped := range []error{
-			fmt.Errorf("key: %w", err), fmt.Errorf("%w: %w", mine, err), errors.Join(err, nil),
-			fmt.Errorf("key: %w: %w", userText("label"), fmt.Errorf("%w: %w", mine, err)),
-		} {
+		for _, wrapped := range []error{fmt.Errorf("key: %w", err), errors.Join(err, nil)} {
 			if FromError(wrapped) != s {
 				t.Errorf("%q is %v", wrapped, FromError(wrapped).Verdict)
+			}
+		}
+		for _, format := range []string{"%w: %w", "%w; %w", "%w (%w)"} {
+			both := FromError(fmt.Errorf(format, mine, err))
+			if !both.InDoubt() || both.Code != s.Code {
+				t.Errorf("%q with an unknown error and %q is %v", format, err, both.Verdict)
 			}
 		}
 		own := FromError(WithKind(err, KindUnavailable))
@@ -149,7 +171,7 @@ func TestAJoinIsExactlyAsSafeAsAllOfItsMembers(t *testing.T) {
 				FromError(both).Lost() != max(FromError(a).Lost(), FromError(b).Lost()) {
 				t.Errorf("%q is %v", both, FromError(both).Verdict)
 			}
-			for op := range OpWrite + 1 {
+			for op := range 2 * OpSingleWrite {
 				if MayRetry(both, op) != (MayRetry(a, op) && MayRetry(b, op)) || MayRetry(nil, op) {
 					t.Errorf("%q with the operation %v", both, op)
 				}
@@ -159,8 +181,71 @@ func TestAJoinIsExactlyAsSafeAsAllOfItsMembers(t *testing.T) {
 }
 
 func TestAnOuterLoopKeepsTheDoubtOfAnInnerOne(t *testing.T) {
-	if MayRetry(once(OpUnique, refused), OpWrite, FactSentOnce) {
+	if MayRetry(once(OpUnique, refused), OpSingleWrite, FactSentOnce) {
 		t.Error("a fact about one attempt cleared the doubt of a request")
+	}
+}
+
+// cases returns the rows of a list that every language runs.
+func cases(t *testing.T, name string) []string {
+	data, err := os.ReadFile("../../tests/data/cases/" + name + ".csv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Fields(string(data))[1:]
+}
+
+func TestOnlyAFactRemovesDoubt(t *testing.T) {
+	refusal := WithKind(errors.New("try later"), KindUnavailable)
+	errs := map[string]error{
+		"lost_reply": errors.New("zk: connection closed"), "timeout": context.DeadlineExceeded,
+		"unknown": mine, "refused": refusal, "success": nil,
+	}
+	type treatment = func(error) error
+	wrap := func(err error) error { return fmt.Errorf("storing: %w", err) }
+	classify := func(err error) error { return WithKind(err, KindUnavailable) }
+	joins := func(order func(error) (a, b error)) []treatment {
+		return []treatment{
+			func(err error) error { return errors.Join(order(err)) },
+			func(err error) error { a, b := order(err); return fmt.Errorf("%w: %w", a, b) },
+		}
+	}
+	treatments := map[string][]treatment{
+		"none": {func(err error) error { return err }}, "wrapper": {wrap}, "classifier": {classify},
+		"label": {
+			func(err error) error { return labeled{err} },
+			func(err error) error { return classify(wrap(err)) },
+			func(err error) error { return fmt.Errorf("%w: %w", classify(mine), err) },
+		},
+		"classifier_of_wrapper": {func(err error) error { return classify(wrap(err)) }},
+		"joined_before":         joins(func(err error) (a, b error) { return err, refusal }),
+		"joined_after":          joins(func(err error) (a, b error) { return refusal, err }),
+		"copy":                  {func(err error) error { return errors.New(err.Error()) }},
+		"not_sent":              {func(err error) error { return WithFacts(err, FactNotSent) }},
+		// Go has no way to override only the advice.
+		"advice_backoff": nil, "advice_continue": nil, "advice_none": nil,
+	}
+	for _, line := range cases(t, "keeps-doubt") {
+		cells := strings.Split(line, ",")
+		first, isError := errs[cells[0]]
+		ways, isTreatment := treatments[cells[1]]
+		if !isError || !isTreatment {
+			t.Errorf("%s has an unknown name", line)
+		}
+		for i, treat := range ways {
+			attempts := 0
+			err := Request{Operation: OpSingleWrite, Timeout: time.Minute, Send: func(context.Context) error {
+				attempts++
+				if attempts == 1 {
+					return treat(first)
+				}
+				return nil
+			}}.Do(context.Background())
+			holds := map[string]bool{"done": err == nil, "in_doubt": InDoubt(err)}[cells[2]]
+			if !holds || strconv.Itoa(attempts) != cells[3] {
+				t.Errorf("%s, way %d: %d attempts: %v", line, i, attempts, err)
+			}
+		}
 	}
 }
 
@@ -194,7 +279,7 @@ func TestJSON(t *testing.T) {
 
 func TestClassifyingDoesNotAllocate(t *testing.T) {
 	err := fmt.Errorf("publishing: %w", timeout)
-	if n := testing.AllocsPerRun(100, func() { FromError(err); MayRetry(err, OpWrite) }); n != 0 {
+	if n := testing.AllocsPerRun(100, func() { FromError(err); MayRetry(err, OpSingleWrite) }); n != 0 {
 		t.Error(n, "allocations")
 	}
 }

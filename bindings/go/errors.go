@@ -7,8 +7,8 @@ import (
 	"io/fs"
 	"net"
 	"net/url"
+	"os"
 	"reflect"
-	"strings"
 
 	"example.com/derrno/bindings/go/internal/table"
 )
@@ -16,9 +16,9 @@ import (
 // FromError classifies err, given any facts about the call. Only nil is a success. An unrecognized
 // error, including a nil pointer in an error interface, is unlisted and in doubt.
 //
-// Wrappers are removed, including the sentinel in fmt.Errorf("%w: %w", ErrMine, err). For joined
-// errors, the result is the member that is least fit to retry, with the doubt of all members and
-// the largest lost resource.
+// Wrappers are removed. For joined errors, the result is the member that is least fit to retry,
+// with the doubt of all members and the largest lost resource. An unrecognized operand of
+// fmt.Errorf only adds its doubt; use [WithKind] for a sentinel that is not a failure of its own.
 func FromError(err error, facts ...Facts) Status {
 	if err == nil {
 		return Status{}
@@ -33,7 +33,7 @@ func InDoubt(err error, facts ...Facts) bool {
 }
 
 // MayRetry reports whether [Request.Do] would make another attempt if the first failed with err.
-// It is false for nil, an unrecognized error, a contradictory operation, and the error of a Request
+// It is false for nil, an unrecognized error, an invalid operation, and the error of a Request
 // that ended in doubt.
 //
 // It sees one error at a time. If you retry an error that is [InDoubt], the request stays in doubt
@@ -63,15 +63,19 @@ type withFacts struct {
 func (w *withFacts) Unwrap() error { return w.error }
 
 // A KindError is an error that classifies itself. It gets the default verdict of its kind, and no
-// code. If it wraps an error that derrno recognizes, it keeps that error's doubt and lost resource.
+// code. If it wraps another error, it keeps that error's doubt and lost resource, so it is in doubt
+// if derrno does not recognize that error.
 // KindOK, and a number that is no kind, count as KindUnknown.
 type KindError interface {
 	error
 	ErrorKind() Kind
 }
 
-// WithKind returns a [KindError] that wraps err, or nil if err is nil. Most kinds mean that nothing
-// was written. Use KindTimeout, KindConnectionLost or KindUnknown if something may have been.
+// WithKind returns a [KindError] that wraps err, or nil if err is nil.
+//
+// If err is unrecognized and wraps nothing, the kind identifies it, and also decides whether it is
+// in doubt. Most kinds mean that nothing was written; use KindTimeout, KindConnectionLost or
+// KindUnknown if something may have been. Any other error keeps its doubt.
 func WithKind(err error, kind Kind) error {
 	if err == nil {
 		return nil
@@ -120,8 +124,15 @@ type call struct {
 	context uint16  // of an errno
 	depth   uint16
 
-	isTransaction bool  // the attempt is a whole transaction
-	innerDoubt    *bool // if not nil, it is set when a nested Request ended in doubt
+	isIdentified  bool      // a kind describes this very error, and not a wrapper of it
+	isTransaction bool      // the attempt is a whole transaction
+	seen          *findings // may be nil
+}
+
+// findings are what the retry loop needs to know about an error, apart from its verdicts.
+type findings struct {
+	facts          Facts // of any cause
+	requestInDoubt bool  // a nested Request ended in doubt
 }
 
 // causes appends a status for each innermost error. There is at least one, and none is a success.
@@ -135,18 +146,19 @@ func (c call) causes(buffer []Status, err error) (all []Status) {
 }
 
 func (c call) walk(all []Status, err error) []Status {
-	if c.depth++; c.depth > maxDepth {
+	c.depth++
+	if c.depth > maxDepth {
 		panic("the error wraps itself")
 	}
 	first := len(all)
 	switch e := err.(type) {
 	case *withFacts:
 		c.facts |= e.facts
-	case *requestError: // the request knows about all attempts, so its outcome overrides the last
+	case *RequestError: // the request knows about all attempts, so its outcome overrides the last
 		if e.doubt != 0 {
 			c.doubt = DoubtUnknown // a fact about one attempt must not clear it
-			if c.innerDoubt != nil && c.facts&FactNotSent == 0 {
-				*c.innerDoubt = true
+			if c.seen != nil && c.facts&FactNotSent == 0 {
+				c.seen.requestInDoubt = true
 			}
 		}
 		all = call{depth: c.depth, own: c.own}.walk(all, e.last)
@@ -166,16 +178,28 @@ func (c call) walk(all []Status, err error) []Status {
 		c.during(e.Op)
 	case *fs.PathError:
 		c.during(e.Op)
-	case KindError:
+	case *os.SyscallError: // its Timeout method only asks the errno
+	case interface{ Timeout() bool }:
+		if e.Timeout() && wraps(err) { // what it wraps may be the error of an earlier try
+			c.doubt |= DoubtUnknown
+		}
+	}
+	if e, ok := err.(KindError); ok {
 		c.classifyAs(e.ErrorKind())
+		c.isIdentified = true
 	}
 	switch e := err.(type) {
+	case *withKind:
+		return c.walk(all, e.error)
+	case *withFacts:
+		return c.walk(all, e.error)
 	case interface{ WrappedErrors() []error }: // an older convention; Unwrap returns only one
 		all = append(all, c.walkMembers(err, e.WrappedErrors())...)
 	case interface{ Unwrap() []error }:
 		all = append(all, c.walkMembers(err, e.Unwrap())...)
 	case interface{ Unwrap() error }:
 		if inner := e.Unwrap(); inner != nil {
+			c.isIdentified = false
 			return c.walk(all, inner)
 		}
 	}
@@ -188,12 +212,12 @@ func (c call) walk(all []Status, err error) []Status {
 var errorfType = reflect.TypeOf(fmt.Errorf("%w%w", io.EOF, io.EOF))
 
 // walkMembers lets the recognized operands of a fmt.Errorf decide its kind. An unrecognized one is
-// usually a label, but could be a second failure. It therefore adds its doubt, unless it is a bare
-// error in the form "label: cause", which is how Go says that one error caused the other.
+// usually a label, but could be a second failure, so it adds its doubt.
 func (c call) walkMembers(parent error, members []error) (all []Status) {
 	var doubt Doubt
 	var label Status
-	for i, member := range members {
+	c.isIdentified = false
+	for _, member := range members {
 		if member == nil {
 			continue
 		}
@@ -203,10 +227,7 @@ func (c call) walkMembers(parent error, members []error) (all []Status) {
 			continue
 		}
 		label = causes[0]
-		if wraps(member) || i+1 == len(members) ||
-			!strings.HasSuffix(parent.Error(), member.Error()+": "+members[i+1].Error()) {
-			doubt |= label.risk()
-		}
+		doubt |= label.risk()
 	}
 	if all == nil && label.isUnrecognized() {
 		all = append(all, label)
@@ -252,7 +273,8 @@ func (c call) status(err error) Status {
 	m := table.Recognize(err, table.TypeOf(err))
 	isDial := c.context == contextConnect
 	if m.Domain == table.DomainErrno {
-		if m.Context = c.context; isDial && m.Native == callerTimeout {
+		m.Context = c.context
+		if isDial && m.Native == callerTimeout {
 			m.Native = eTimedOut
 		}
 	}
@@ -260,7 +282,7 @@ func (c call) status(err error) Status {
 	if v.Kind() == KindOK {
 		v = unknown &^ table.UnlistedBit // an error is never a success
 	}
-	if added := c.doubt | Doubt(m.Doubt); isDial || m.Unsent || c.own != 0 && m.Domain == 0 {
+	if added := c.doubt | Doubt(m.Doubt); isDial || m.Unsent || c.isIdentified && m.Domain == 0 {
 		v = v.withDoubt(added)
 	} else if added != 0 {
 		v = v.withDoubt(v.risk() | added)
@@ -275,6 +297,9 @@ func (c call) status(err error) Status {
 }
 
 func (c call) withFacts(v Verdict) Verdict {
+	if c.seen != nil {
+		c.seen.facts |= c.facts
+	}
 	if c.isTransaction && c.facts&FactBeforeCommit != 0 { // only a commit can apply the attempt
 		v = v.withDoubt(0)
 	}

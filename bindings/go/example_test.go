@@ -8,6 +8,7 @@ import (
 	"time"
 
 	derrno "example.com/derrno/bindings/go"
+	_ "example.com/derrno/bindings/go/dqlite" // for the other tests, which cannot import it without a cycle
 	_ "example.com/derrno/bindings/go/zookeeper"
 )
 
@@ -24,12 +25,12 @@ func ExampleFromError() {
 }
 
 func ExampleMayRetry() {
-	for _, op := range []derrno.Operation{derrno.OpWrite, derrno.OpRead | derrno.OpNewSession} {
+	for _, op := range []derrno.Operation{derrno.OpSingleWrite, derrno.OpRead} {
 		fmt.Println(op, derrno.MayRetry(errConnectionClosed, op))
 	}
 	// Output:
-	// write false
-	// read|new_session true
+	// single_write false
+	// read true
 }
 
 func ExampleWithKind() {

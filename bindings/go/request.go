@@ -5,13 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"time"
 )
+
+// Forever is a Timeout or a DedupWindow that never ends.
+const Forever time.Duration = math.MaxInt64
 
 // A Request describes a call that [Request.Do] retries. It has no state, so it can be copied,
 // reused and shared.
 type Request struct {
-	// Operation says what a second copy of the request would do. The default is OpWrite.
+	// Operation says what Send does, and what a second copy of it would do. It is required.
 	Operation Operation
 	// Facts must be true of every attempt. Use WithFacts for one error, as with FactNotSent.
 	Facts Facts
@@ -29,15 +33,26 @@ type Request struct {
 	// until the deadline. After NotFound or any other error, it is called at most ten times, in
 	// about two seconds, and the request then ends in doubt.
 	Verify func(context.Context) (Verification, error)
-	// Timeout is the time after which no retry starts. Unlike the deadline of the context, it does
-	// not interrupt an attempt. If it is zero, only the context limits the request.
+	// Timeout is the time after which no retry starts, or Forever. It never interrupts an attempt.
+	// It is required unless the context has a deadline, which does interrupt, and can thus leave a
+	// write in doubt that the server was about to refuse.
 	Timeout time.Duration
 	// AttemptTimeout limits the context of each call to Send and Verify. If it is zero, Send has no
 	// limit of its own, and Verify has ten seconds.
 	AttemptTimeout time.Duration
-	// DedupWindow is how long the server remembers the key of an OpUnique request. A write in doubt
-	// is resent only during the first half of it. Zero means two minutes.
+	// DedupWindow is how long the server remembers the key of an OpUnique request: Forever for a
+	// primary key or a path, and two minutes if it is zero. The window starts with the first attempt
+	// that may have been applied, and nothing is sent in its second half.
 	DedupWindow time.Duration
+	// Resumed says that this request repeats an earlier call that may have been applied. It starts
+	// in doubt, even if it is invalid. This requires OpIdempotent or OpUnique, and the latter also
+	// requires KeyAge unless DedupWindow is Forever.
+	Resumed bool
+	// KeyAge is how long ago the key of a resumed request was first sent. It implies Resumed.
+	KeyAge time.Duration
+	// OnRetry, if set, is called immediately before each attempt but the first, with the number of
+	// attempts so far and the error of the last one.
+	OnRetry func(attempts int, err error)
 	// Budget, if set, limits the retries of all requests that share it.
 	Budget *Budget
 }
@@ -58,28 +73,70 @@ const (
 )
 
 // Do sends the request until it succeeds, or until another attempt would be pointless, unsafe or
-// too late. It returns nil only if the request was applied. Otherwise [InDoubt] reports whether any
-// attempt may have been. The error wraps the last error of Send, and also matches
-// context.Canceled, context.DeadlineExceeded or [ErrBudget] if that ended the request.
+// too late. It returns nil only if the request was applied. Otherwise it returns a [*RequestError],
+// and [InDoubt] reports whether any attempt may have been applied.
 //
-// Nothing is sent once ctx has ended, or if fields are negative or contradict each other.
+// If none may have been, the request was not applied, provided that Operation is true of Send. For
+// OpSingleWrite, Send must make one write, build it inside the attempt, and wait for its
+// acknowledgment, and that write must be the last thing that can fail.
+//
+// Nothing is sent once ctx has ended, or if fields are missing, negative or contradictory.
 // No call starts after cancellation. A deadline is different: a request in doubt calls Verify at
 // least once, and can overrun by that call. An expired context cannot be cancelled, so use Timeout
 // instead of a deadline if cancellation must interrupt that call too.
-func (r Request) Do(ctx context.Context) error {
-	l := loop{Request: r, history: r.start(), clock: newClock(ctx, r.Timeout)}
-	if l.step == stopped {
-		return l.outcome(WithKind(errors.New("derrno: "+r.mistake()), KindMisuse))
+func (r Request) Do(ctx context.Context) error { return r.do(ctx, r.mistake(ctx)) }
+
+// DoValue is like [Request.Do] for a call that has a result. It returns the value of the attempt
+// that succeeded, or the value that verify found, and the zero value with an error.
+//
+// The functions take the place of r.Send and r.Verify, which must be nil. verify may be nil too.
+func DoValue[T any](ctx context.Context, r Request, send func(context.Context) (T, error),
+	verify func(context.Context) (T, Verification, error)) (T, error) {
+	if r.Send != nil || r.Verify != nil {
+		return *new(T), r.do(ctx, "DoValue does not use the fields Send and Verify")
+	}
+	var value T
+	if send != nil {
+		r.Send = func(ctx context.Context) (err error) {
+			value, err = send(ctx)
+			return err
+		}
+	}
+	if verify != nil {
+		r.Verify = func(ctx context.Context) (answer Verification, err error) {
+			value, answer, err = verify(ctx)
+			return answer, err
+		}
+	}
+	err := r.Do(ctx)
+	if err != nil {
+		return *new(T), err
+	}
+	return value, nil
+}
+
+// errNotResent stands in for the last error of a resumed request whose key is too old.
+var errNotResent = errors.New("derrno: the request was not resent")
+
+func (r Request) do(ctx context.Context, mistake string) error {
+	l := loop{Request: r, history: r.start(mistake), clock: newClock(ctx, r.Timeout)}
+	if mistake != "" {
+		return l.outcome(WithKind(errors.New("derrno: "+mistake), KindMisuse), 0)
 	}
 	l.doubtSince = l.started
 	for l.isPending() {
-		isLate := !l.wait(ctx)
-		if ctx.Err() == context.Canceled {
-			l.stop(stopCancelled)
-		} else if ctx.Err() != nil || isLate && l.attempts > 0 {
+		if l.isInTime(l.readyAt) {
+			l.checkWindow() // so as not to wait in vain
+		}
+		isLate := l.isPending() && !l.wait(ctx)
+		switch isFirst := l.attempts == 0 && l.step == send; {
+		case !l.isPending():
+		case ctx.Err() == context.Canceled:
+			l.stop(StopCancelled)
+		case ctx.Err() != nil || isLate && !isFirst:
 			l.expire()
-		} else if l.step == send && l.keyMayBeForgotten() {
-			l.forbid(stopDedupWindow)
+		default:
+			l.checkWindow()
 		}
 		if l.step == verify {
 			l.check(ctx)
@@ -88,9 +145,9 @@ func (r Request) Do(ctx context.Context) error {
 		}
 	}
 	if l.last == nil {
-		l.last = ctx.Err()
+		l.last = cmp.Or(ctx.Err(), errNotResent)
 	}
-	return l.outcome(l.last)
+	return l.outcome(l.last, l.attempts)
 }
 
 // A loop is the state of one call to Do. It mirrors core/src/retry/request.rs.
@@ -103,24 +160,35 @@ type loop struct {
 	followUps  int // verifications or continuations since the latest attempt
 	notFound   int // how many of those found nothing
 	resendAt   time.Time
-	doubtSince time.Time // the start of the first attempt that is in doubt
+	doubtSince time.Time // the start of the first attempt in doubt, when its key had the age KeyAge
 }
 
-func (l *loop) keyMayBeForgotten() bool {
-	return l.op&OpUnique != 0 && l.doubt != 0 && l.attempts > 0 &&
-		time.Since(l.doubtSince) >= cmp.Or(l.DedupWindow, defaultDedupWindow)/2
+// checkWindow forbids the next attempt if the server may have forgotten the key by then.
+func (l *loop) checkWindow() {
+	if l.step != send || l.op&OpUnique == 0 || l.doubt == 0 || l.DedupWindow == Forever {
+		return
+	}
+	age := max(time.Since(l.doubtSince), l.readyAt.Sub(l.doubtSince))
+	if age >= cmp.Or(l.DedupWindow, defaultDedupWindow)/2-l.KeyAge {
+		l.forbid(StopDedupWindow)
+		l.readyAt = time.Time{}
+	}
 }
 
 func (l *loop) attempt(parent context.Context) {
 	if l.step == send {
+		if l.attempts > 0 && l.OnRetry != nil {
+			l.OnRetry(l.attempts, l.last)
+		}
 		l.attempts, l.followUps, l.notFound = l.attempts+1, 0, 0
 		if l.doubt == 0 {
-			l.doubtSince = time.Now()
+			l.doubtSince, l.KeyAge = time.Now(), 0
 		}
 	}
 	ctx, cancel := withTimeout(parent, l.AttemptTimeout)
 	defer cancel()
-	if l.last = withContextError(ctx, l.Send(ctx)); l.last == nil {
+	l.last = withContextError(ctx, l.Send(ctx))
+	if l.last == nil {
 		l.step = done
 		l.Budget.recordSuccess()
 		return
@@ -131,12 +199,15 @@ func (l *loop) attempt(parent context.Context) {
 		l.followUps++
 		return
 	}
-	if v.obstacle(l.op) == "" && !v.isContention() && !l.Budget.recordFailure() && l.isPending() {
-		l.forbid(stopBudget)
+	if v.obstacle(l.op) == "" && !v.isContention() {
+		isAllowed := l.Budget.recordFailure()
+		if !isAllowed && l.isPending() {
+			l.forbid(StopBudget)
+		}
 	}
 	l.followUps, l.readyAt, l.resendAt = 0, time.Time{}, time.Time{}
 	if v.Advice() != AdviceRetryNow || l.attempts > 1 {
-		l.resendAt = l.after(l.attempts, l.longestPause(v))
+		l.resendAt = afterPause(l.attempts, l.longestPause(v))
 	}
 	if l.step == send {
 		l.readyAt = l.resendAt
@@ -157,18 +228,22 @@ func (l *loop) check(parent context.Context) {
 	})()
 	answer, err := l.Verify(ctx)
 	v := FromError(withContextError(ctx, err)).Verdict
-	if l.verified(answer, v); l.step != verify {
+	l.verified(answer, v)
+	if l.step != verify {
 		l.readyAt = l.resendAt
 		return
 	}
 	longest := outageCap
 	if v.obstacle(l.op|OpTransaction) == "" {
 		longest = l.longestPause(v)
-	} else if l.notFound++; l.notFound == maxNotFound {
-		l.stop(cmp.Or(l.obstacle, stopNotIdempotent))
+	} else {
+		l.notFound++
+	}
+	if l.notFound == maxNotFound {
+		l.stop(cmp.Or(l.obstacle, StopNotIdempotent))
 	}
 	l.followUps++
-	l.readyAt = l.after(l.followUps, longest)
+	l.readyAt = afterPause(l.followUps, longest)
 }
 
 // withContextError marks a call that returned context.Cause as interrupted. A cause is often the
@@ -186,35 +261,4 @@ func withTimeout(ctx context.Context, timeout time.Duration) (context.Context, c
 		return context.WithCancel(ctx)
 	}
 	return context.WithTimeout(ctx, timeout)
-}
-
-func (h *history) outcome(last error) error {
-	if h.step == done {
-		return nil
-	}
-	return &requestError{last, h.reasons(), h.obstacle}
-}
-
-type requestError struct {
-	last   error
-	doubt  Doubt
-	reason stopReason
-}
-
-func (e *requestError) Error() string {
-	outcome := "in doubt"
-	if e.doubt == 0 {
-		outcome = "not applied"
-	} else if e.doubt != DoubtUnknown {
-		outcome += ": " + e.doubt.String()
-	}
-	return fmt.Sprintf("%v (%s; %s)", e.last, outcome, e.reason)
-}
-
-func (e *requestError) Unwrap() error { return e.last }
-
-func (e *requestError) Is(target error) bool {
-	return e.reason == stopCancelled && target == context.Canceled ||
-		e.reason == stopDeadline && target == context.DeadlineExceeded ||
-		e.reason == stopBudget && target == ErrBudget
 }

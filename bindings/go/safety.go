@@ -1,6 +1,9 @@
 package derrno
 
-import "slices"
+import (
+	"context"
+	"slices"
+)
 
 // This file mirrors core/src/retry/safety.rs, and vectors_test.go compares their decisions.
 
@@ -14,70 +17,79 @@ const (
 	done
 )
 
-type stopReason string
-
-const (
-	stopNotRetryable  stopReason = "the error is not retryable"
-	stopUnlisted      stopReason = "derrno does not recognize the error"
-	stopNotIdempotent stopReason = "a retry could apply the request twice"
-	stopSessionLost   stopReason = "a lost session is retried only with OpNewSession"
-	stopConflict      stopReason = "a conflict is retried only with OpTransaction or OpRereads"
-	stopInvalid       stopReason = "the request is invalid"
-	stopDedupWindow   stopReason = "half of the deduplication window has passed"
-	stopDeadline      stopReason = "no time is left before the deadline"
-	stopCancelled     stopReason = "the request was cancelled"
-	stopBudget        stopReason = "the retry budget is exhausted"
-)
-
 type history struct {
 	op        Operation
 	canVerify bool
 	step      step
 	doubt     Doubt      // why some attempt may have been applied
-	obstacle  stopReason // why no further attempt may be made, regardless of doubt
+	obstacle  StopReason // why no further attempt may be made, regardless of doubt
 
 	// An earlier call with the same key can have caused a rejection, and Verify has not answered.
 	keyWasRejected bool
 	wasVerified    bool // since the latest attempt
+	factAddedDoubt bool // no other fact clears such a reason
 }
 
 const options = OpTransaction | OpRereads | OpNewSession
 
+// base returns the operation without its options. It is 0 for OpTransaction alone.
+func (op Operation) base() Operation { return op &^ options }
+
 func (op Operation) isValid() bool {
-	base := op &^ options
-	return base&(base-1) == 0 && (base != OpUnique || op&OpRereads == 0) &&
-		(base != OpSeveralSteps || op&(OpTransaction|OpRereads) == 0)
+	switch op.base() {
+	case OpSingleWrite, OpRead, OpIdempotent:
+		return true
+	case 0:
+		return op&OpTransaction != 0
+	case OpUnique:
+		return op&OpRereads == 0
+	case OpSeveralSteps:
+		return op&(OpTransaction|OpRereads) == 0
+	}
+	return false
 }
 
+func (r *Request) isResumed() bool { return r.Resumed || r.KeyAge != 0 }
+
 // mistake returns what is wrong with the request's fields, or "" if they are valid.
-func (r *Request) mistake() string {
+func (r *Request) mistake(ctx context.Context) string {
 	op, facts := r.Operation, r.Facts
-	switch base := op &^ options; {
+	_, hasDeadline := ctx.Deadline()
+	switch base := op.base(); {
 	case r.Send == nil:
 		return "Send is nil"
+	case op&^(OpRereads|OpNewSession) == 0:
+		return "Operation must say what Send does, such as OpRead or OpSingleWrite"
 	case !op.isValid():
 		return "the flags in Operation contradict each other"
+	case r.Timeout == 0 && !hasDeadline:
+		return "set Timeout, or give the context a deadline"
 	case r.Verify != nil && (base == OpRead || base == OpSeveralSteps):
 		return "Verify cannot be used with OpRead or OpSeveralSteps"
 	case facts&FactNotSent != 0,
 		facts&FactRead != 0 && base != OpRead,
 		facts&FactSeveralSteps != 0 && base != OpSeveralSteps,
-		facts&FactBeforeCommit != 0 && op&(OpTransaction|OpNewSession) != 0:
+		facts&FactBeforeCommit != 0 && op&(OpRead|OpTransaction|OpNewSession) != 0:
 		return "Facts cannot be true of every attempt of this Operation"
-	case min(r.Timeout, r.AttemptTimeout, r.DedupWindow) < 0:
-		return "Timeout, AttemptTimeout and DedupWindow must not be negative"
+	case min(r.Timeout, r.AttemptTimeout, r.DedupWindow, r.KeyAge) < 0:
+		return "Timeout, AttemptTimeout, DedupWindow and KeyAge must not be negative"
 	case r.DedupWindow != 0 && base != OpUnique:
 		return "DedupWindow requires OpUnique"
+	case r.isResumed() && base != OpIdempotent && base != OpUnique:
+		return "only an idempotent or unique request can be resumed"
+	case r.Resumed && base == OpUnique && r.DedupWindow != Forever && r.KeyAge == 0:
+		return "resuming requires KeyAge, unless DedupWindow is Forever"
 	}
 	return ""
 }
 
-func (r *Request) start() history {
+func (r *Request) start(mistake string) history {
 	h := history{op: r.Operation, canVerify: r.Verify != nil}
-	if r.mistake() != "" {
-		h.stop(stopInvalid)
-	} else if r.Facts&FactResent != 0 && h.op&(OpIdempotent|OpUnique) != 0 {
-		h.doubt = DoubtEarlierCopy // even if this call never sends anything
+	if r.isResumed() && h.op.base() != OpRead {
+		h.doubt = DoubtUnknown // even if this call never sends anything
+	}
+	if mistake != "" {
+		h.stop(StopInvalidOptions)
 	}
 	return h
 }
@@ -87,14 +99,20 @@ func (h *history) isPending() bool { return h.step != stopped && h.step != done 
 // failed records an attempt, and returns its verdict. Each member of a joined error can add doubt
 // or forbid a retry.
 func (h *history) failed(err error, facts Facts) Verdict {
-	var innerDoubt bool
-	c := call{facts: facts, isTransaction: h.op&OpTransaction != 0, innerDoubt: &innerDoubt}
+	var seen findings
+	c := call{facts: facts, isTransaction: h.op&OpTransaction != 0, seen: &seen}
 	causes := c.causes(make([]Status, 0, usualCauses), err)
+	if h.step == resume && seen.facts&FactNotSent != 0 { // the earlier calls of this attempt were sent
+		for i := range causes {
+			causes[i].Verdict = causes[i].withDoubt(DoubtUnknown)
+		}
+	}
+	h.factAddedDoubt = h.factAddedDoubt || seen.facts&(FactResent|FactSeveralSteps) != 0
 	v := combine(causes).Verdict
 	h.wasVerified = false
 	switch isOneCall := len(causes) == 1 && h.op&(OpSeveralSteps|OpTransaction|OpRereads) == 0; {
-	case innerDoubt: // this loop's operation cannot overrule that of the write itself
-		h.doubt, h.obstacle = DoubtUnknown, stopNotIdempotent
+	case seen.requestInDoubt: // this loop's operation cannot overrule that of the write itself
+		h.doubt, h.obstacle = DoubtUnknown, StopNotIdempotent
 	case !isOneCall || v.Unlisted():
 	case v.Advice() == AdviceContinue:
 		h.step = resume
@@ -124,7 +142,7 @@ func (h *history) failed(err error, facts Facts) Verdict {
 func (h *history) verified(answer Verification, failure Verdict) {
 	h.wasVerified = true
 	if failure.losesSession(h.op) {
-		h.obstacle = stopSessionLost
+		h.obstacle = StopSessionLost
 	}
 	switch {
 	case failure.Kind() == KindNotFound: // many clients report a missing key as an error
@@ -146,19 +164,19 @@ func (h *history) expire() {
 		h.doubt = h.reasons() // the open call is abandoned
 	}
 	if h.wasVerified {
-		h.stop(stopDeadline)
+		h.stop(StopDeadline)
 	} else if h.obstacle == "" {
-		h.forbid(stopDeadline)
+		h.forbid(StopDeadline)
 	}
 }
 
 // forbid rules out further attempts, but not verifications.
-func (h *history) forbid(reason stopReason) {
+func (h *history) forbid(reason StopReason) {
 	h.obstacle = reason
 	h.decide()
 }
 
-func (h *history) stop(reason stopReason) {
+func (h *history) stop(reason StopReason) {
 	h.doubt = h.reasons()
 	h.step, h.obstacle = stopped, reason
 }
@@ -170,7 +188,7 @@ func (h *history) decide() {
 	case h.doubt != 0 && h.canVerify, h.keyWasRejected:
 		h.step = verify
 	case h.obstacle == "":
-		h.step, h.obstacle = stopped, stopNotIdempotent
+		h.step, h.obstacle = stopped, StopNotIdempotent
 	default:
 		h.step = stopped
 	}
@@ -186,6 +204,15 @@ func (h *history) reasons() Doubt {
 	return h.doubt
 }
 
+// missingFacts returns the facts that would have cleared the doubt, if there are any.
+func (h *history) missingFacts() Facts {
+	doubt := h.reasons()
+	if doubt == DoubtUnknown || h.factAddedDoubt || h.keyWasRejected || h.op&OpSeveralSteps != 0 {
+		return 0
+	}
+	return Facts(doubt) // each fact has the bit of the reason that it clears
+}
+
 // mayBeOwnWrite reports whether an earlier copy of the request can cause this failure.
 func (v Verdict) mayBeOwnWrite() bool {
 	return slices.Contains([]Kind{
@@ -197,29 +224,31 @@ func (v Verdict) mayBeOwnWrite() bool {
 var retryable = []Advice{AdviceRetryNow, AdviceBackoff, AdviceRefresh, AdviceReconnect, AdviceRedo}
 
 // obstacle returns why this failure must not be retried even if it was not applied.
-func (v Verdict) obstacle(op Operation) stopReason {
+func (v Verdict) obstacle(op Operation) StopReason {
 	// A statement that is resent after a rollback would run outside its transaction.
 	rolledBack := v.Lost() == LostTransaction && v.Kind() != KindBusy
 	switch {
 	case v.Unlisted():
-		return stopUnlisted
+		return StopUnlisted
 	case !slices.Contains(retryable, v.Advice()):
-		return stopNotRetryable
+		return StopNotRetryable
 	case v.losesSession(op):
-		return stopSessionLost
+		return StopSessionLost
 	case v.Advice() == AdviceRedo && op&(OpTransaction|OpRereads) == 0,
 		rolledBack && op&OpTransaction == 0:
-		return stopConflict
+		return StopConflict
 	}
 	return ""
 }
 
 func (v Verdict) losesSession(op Operation) bool {
-	return v.Lost().Includes(LostSession) && op&OpNewSession == 0
+	// A client can replace its session by itself, but only the caller can replace the client.
+	isHarmless := op.base() == OpRead && v.Lost() == LostSession
+	return v.Lost().Includes(LostSession) && op&OpNewSession == 0 && !isHarmless
 }
 
 // rank is higher for a failure that fewer operations may retry.
 func (v Verdict) rank() int {
-	order := []stopReason{stopSessionLost, stopConflict, stopNotRetryable, stopUnlisted}
-	return slices.Index(order, v.obstacle(OpWrite))
+	order := []StopReason{StopSessionLost, StopConflict, StopNotRetryable, StopUnlisted}
+	return slices.Index(order, v.obstacle(OpSingleWrite))
 }

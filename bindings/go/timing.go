@@ -2,7 +2,6 @@ package derrno
 
 import (
 	"context"
-	"errors"
 	"math/rand"
 	"sync"
 	"time"
@@ -17,21 +16,19 @@ const (
 	minCap             = 100 * time.Millisecond
 	outageCap          = time.Second
 	overloadCap        = 10 * time.Second
-	lastAttemptMargin  = 20 * time.Millisecond // allows for a timer that fires late
 )
 
 // A clock times the steps of one request.
 type clock struct {
-	started   time.Time
-	deadline  time.Time // zero if there is none
-	readyAt   time.Time // when the next step may start
-	shortened bool      // a pause was shortened to fit the deadline, which happens only once
+	started  time.Time
+	deadline time.Time // zero if there is none
+	readyAt  time.Time // when the next step may start
 }
 
 func newClock(ctx context.Context, timeout time.Duration) clock {
 	now := time.Now()
 	deadline, ok := ctx.Deadline()
-	if timeout != 0 && (!ok || timeout < deadline.Sub(now)) {
+	if timeout != 0 && timeout != Forever && (!ok || timeout < deadline.Sub(now)) {
 		deadline = now.Add(timeout)
 	}
 	return clock{started: now, deadline: deadline}
@@ -65,18 +62,11 @@ func (c *clock) longestPause(v Verdict) time.Duration {
 	return min(max(time.Since(c.started)/4, minCap), outageCap)
 }
 
-// after returns the end of the random pause that follows this many failures.
-func (c *clock) after(failures int, longest time.Duration) time.Time {
+// afterPause returns the end of the random pause that follows this many failures.
+func afterPause(failures int, longest time.Duration) time.Time {
 	limit := min(firstLimit<<min(failures-1, maxDoublings), longest)
-	end := time.Now().Add(time.Duration(rand.Int63n(int64(limit))))
-	if !c.shortened && !c.isInTime(end.Add(lastAttemptMargin)) {
-		c.shortened, end = true, c.deadline.Add(-lastAttemptMargin)
-	}
-	return end
+	return time.Now().Add(time.Duration(rand.Int63n(int64(limit))))
 }
-
-// ErrBudget matches the error of a request that its [Budget] denied a retry.
-var ErrBudget = errors.New("derrno: " + string(stopBudget))
 
 // A Budget keeps a crowd of clients from overloading a server with retries. Share one between all
 // requests to that server. The zero value is a full budget, and is safe for concurrent use.

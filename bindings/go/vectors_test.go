@@ -42,8 +42,10 @@ func TestVectors(t *testing.T) {
 			continue // Go has no table for it
 		}
 		asked[fields[0]]++
-		if got := answer(fields[0], numbers, fields[2]); got != fields[3] {
-			if wrong[fields[0]]++; wrong[fields[0]] <= 5 {
+		got := answer(fields[0], numbers, fields[2])
+		if got != fields[3] {
+			wrong[fields[0]]++
+			if wrong[fields[0]] <= 5 {
 				t.Errorf("%q: Go answers %q", line, got)
 			}
 		}
@@ -79,12 +81,16 @@ func answer(question string, n []int64, text string) string {
 		}
 		return ""
 	case "history":
-		r := Request{Operation: Operation(n[0]), Facts: Facts(n[1])}
+		r := Request{Operation: Operation(n[0]), Facts: Facts(n[1]), Timeout: Forever}
 		r.Send = func(context.Context) error { return nil }
-		if n[2] != 0 {
+		if n[2]&verifyFlag != 0 {
 			r.Verify = func(context.Context) (Verification, error) { return NotFound, nil }
 		}
-		return replay(r.start(), r.Facts, n[3:])
+		r.Resumed = n[2]&resumedFlag != 0
+		if r.Operation&OpUnique != 0 {
+			r.DedupWindow = Forever
+		}
+		return replay(r.start(r.mistake(context.Background())), r.Facts, n[3:])
 	case "may_retry":
 		return fmt.Sprint(MayRetry(scripted(n[0]), Operation(n[1])))
 	case "text":
@@ -138,16 +144,11 @@ const (
 	ruledOutEvent = -3
 	deadlineEvent = -4
 	factsShift    = 32
+
+	verifyFlag, resumedFlag = 1, 2
 )
 
-var (
-	answers   = map[int64]Verification{-1: Found, -2: NotFound, ruledOutEvent: RuledOut}
-	stopNames = map[stopReason]string{
-		stopNotRetryable: "not_retryable", stopUnlisted: "unlisted", stopConflict: "conflict",
-		stopNotIdempotent: "not_idempotent", stopSessionLost: "session_lost",
-		stopInvalid: "invalid_options", stopDeadline: "deadline",
-	}
-)
+var answers = map[int64]Verification{-1: Found, -2: NotFound, ruledOutEvent: RuledOut}
 
 // replay records each event, and describes the state as the vectors do.
 func replay(h history, facts Facts, events []int64) string {
@@ -170,13 +171,13 @@ func replay(h history, facts Facts, events []int64) string {
 			h.expire()
 		}
 	}
-	switch doubt := uint8(h.reasons()); {
+	switch doubt := fmt.Sprintf("%d %d", h.reasons(), h.missingFacts()); {
 	case h.step == done:
 		return "done"
-	case InDoubt(h.outcome(mine)) != (doubt != 0):
+	case InDoubt(h.outcome(mine, 0)) != (h.reasons() != 0):
 		return "the error disagrees with the request"
 	case h.step == stopped:
-		return fmt.Sprint(stopNames[h.obstacle], " ", doubt)
+		return fmt.Sprint(h.obstacle, " ", doubt)
 	case h.step == verify:
 		return fmt.Sprint("verify ", doubt, " ", replay(h, facts, []int64{ruledOutEvent}))
 	case h.step == resume:

@@ -32,11 +32,11 @@ type Doubt uint8
 // doubt. A false fact can make a retry duplicate a write.
 type Facts uint16
 
-// An Operation says what a second copy of a request would do. Choose one of OpWrite (or zero),
-// OpRead, OpIdempotent, OpUnique and OpSeveralSteps. To retry after a conflict or a lost session,
-// add OpTransaction, OpRereads or OpNewSession with |. OpUnique contradicts OpRereads, and
-// OpSeveralSteps allows only OpNewSession.
-type Operation uint8
+// An Operation says what an attempt does, and what a second copy of it would do. Choose one of
+// OpSingleWrite, OpRead, OpIdempotent, OpUnique, OpSeveralSteps and OpTransaction; zero is invalid.
+// To retry after a conflict or a lost session, add OpTransaction, OpRereads or OpNewSession with |.
+// OpUnique contradicts OpRereads, and OpSeveralSteps allows only OpNewSession.
+type Operation uint16
 
 // A Domain is a space of error numbers.
 type Domain uint8
@@ -105,7 +105,8 @@ func (f flags[T]) format(set T) string {
 func (f flags[T]) parse(set *T, text []byte) error {
 	var all, one T
 	for _, name := range bytes.Split(text, []byte(flagSeparator)) {
-		if err := enum[T](f).parse(&one, name); err != nil && string(text) != noFlags {
+		err := enum[T](f).parse(&one, name)
+		if err != nil && string(text) != noFlags {
 			return err
 		}
 		all |= one

@@ -26,5 +26,5 @@ func main() {
 	_, err = nc.Request("billing.charge", nil, 100*time.Millisecond)
 	fmt.Println(derrno.FromError(err), "in doubt:", derrno.InDoubt(err))
 	fmt.Println("timeout:", derrno.FromError(err).Kind() == derrno.KindTimeout)
-	fmt.Println("may retry:", derrno.MayRetry(err, derrno.OpWrite))
+	fmt.Println("may retry:", derrno.MayRetry(err, derrno.OpSingleWrite))
 }
