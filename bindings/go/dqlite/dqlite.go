@@ -1,4 +1,5 @@
-// Package dqlite lets derrno recognize the errors of go-dqlite. Import it for its side effect.
+// Package dqlite runs and retries transactions; see [DB]. Importing it also lets derrno recognize
+// the errors of go-dqlite.
 //
 // go-dqlite hides leadership and network errors behind driver.ErrBadConn, after which sql.DB
 // resends the statement. Every error is therefore in doubt unless you state derrno.FactSentOnce,

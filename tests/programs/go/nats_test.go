@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	derrno "example.com/derrno/bindings/go"
+	"example.com/derrno/bindings/go/derrnonats"
 	"live/recipes"
 	. "live/scenario"
 
@@ -130,46 +132,103 @@ func TestOtherNATSErrors(t *testing.T) {
 
 const ack = `"seq":`
 
-func TestPublishRecipe(t *testing.T) {
-	t.Parallel()
-	proxy, _, js := connect(t)
-	ctx := within(t, long)
-	const window = time.Second // shorter than one attempt's timeout
-	config := jetstream.StreamConfig{Name: "orders", Duplicates: window, MaxMsgSize: 100}
-	Must(js.CreateStream(ctx, config))
-	patient := Must(jetstream.New(js.Conn(), jetstream.WithDefaultTimeout(long)))
-	Expect(t, recipes.Publish(ctx, patient, "orders", "", nil, window, 0), "invalid_argument", 0)
-	big := make([]byte, config.MaxMsgSize)
-	err := recipes.Publish(ctx, patient, "orders", "big", big, window, derrno.FactUnreplicated)
-	Expect(t, err, "too_large", 0)
-
-	proxy.Lose("order-1", ack)
-	// A resend would be stored again, and would succeed.
-	Equal(t, derrno.InDoubt(recipes.Publish(ctx, js, "orders", "order-1", nil, window, 0)), true)
+func outcome(err error) (e *derrno.RequestError) {
+	if !errors.As(err, &e) {
+		panic(fmt.Sprint("not the error of a request: ", err))
+	}
+	return e
 }
 
-func TestPublishRecipeNeedsOnlyPermissionToPublish(t *testing.T) {
-	_, _, js := connect(t)
-	ctx := within(t, long)
-	stream := Must(js.CreateStream(ctx, jetstream.StreamConfig{Name: "events"}))
-	nc := Must(nats.Connect("writer:writer@"+os.Getenv("NATS_URL"), nats.Timeout(long)))
-	defer nc.Close()
-	for range 2 {
-		OK(recipes.Publish(ctx, Must(jetstream.New(nc)), "events", "event-1", nil, 2*long, 0))
+func TestPublishResendsAfterALostReply(t *testing.T) {
+	t.Parallel()
+	proxy, nc, client := connect(t)
+	ctx := t.Context()
+	stream := Must(client.CreateStream(ctx, jetstream.StreamConfig{Name: "orders", MaxMsgSize: 100}))
+	retries := 0
+	js := derrnonats.JetStream{Client: client, Timeout: long, OnRetry: func(attempts int, err error) {
+		retries++
+		Equal(t, attempts == retries && err != nil, true)
+	}}
+	sent := nc.Stats().OutMsgs
+	Equal(t, Must(js.Publish(ctx, "orders", nil)).Sequence, 1)
+	Equal(t, Must(js.Publish(ctx, "orders", nil)).Sequence, 2)
+	Equal(t, nc.Stats().OutMsgs-sent, 2) // a healthy publish does not read the window
+	err := Err(js.Publish(ctx, "orders", make([]byte, 100)))
+	Equal(t, outcome(err).MissingFacts, derrno.FactUnreplicated)
+	js.Facts = derrno.FactUnreplicated
+	Expect(t, Err(js.Publish(ctx, "orders", make([]byte, 100))), "too_large", 0)
+
+	proxy.Lose("lost", ack)
+	Equal(t, Must(js.Publish(ctx, "orders", []byte("lost"))).Sequence, 3)
+	Equal(t, retries > 0 && Must(stream.Info(ctx)).State.Msgs == 3, true)
+}
+
+func TestPublishSendsNothingAfterHalfOfTheWindow(t *testing.T) {
+	t.Parallel()
+	proxy, _, client := connect(t)
+	ctx := t.Context()
+	const window = time.Second // shorter than one attempt's timeout
+	stream := Must(client.CreateStream(ctx, jetstream.StreamConfig{Name: "brief", Duplicates: window}))
+	js := derrnonats.JetStream{Client: client, Timeout: long}
+	proxy.Lose("order-1", ack)
+	err := Err(js.Publish(ctx, "brief", nil, derrnonats.WithID("order-1")))
+	Equal(t, outcome(err).StopReason, derrno.StopDedupWindow)
+	Equal(t, outcome(err).Attempts, 1)
+	resume, _ := derrnonats.ResumeFrom(err)
+	var saved derrnonats.Resume
+	OK(json.Unmarshal(Must(json.Marshal(resume)), &saved))
+	Equal(t, saved.ID, "order-1")
+
+	stated := derrnonats.JetStream{Client: client, DedupWindow: window}
+	for _, firstSent := range []time.Time{saved.FirstSent, {}, time.Now().Add(time.Hour)} {
+		for _, js := range []derrnonats.JetStream{js, stated} {
+			resume := derrnonats.Resume{ID: saved.ID, FirstSent: firstSent}
+			err = Err(js.Publish(ctx, "brief", nil, derrnonats.WithResume(resume)))
+			again, _ := derrnonats.ResumeFrom(err)
+			Equal(t, again, resume)
+			Equal(t, outcome(err).Attempts, 0)
+		}
 	}
 	Equal(t, Must(stream.Info(ctx)).State.Msgs, 1)
 }
 
-func TestCreateRecipeFailsForTheLoser(t *testing.T) {
+func TestPublishWithOnlyThePermissionToPublish(t *testing.T) {
+	_, _, admin := connect(t)
+	ctx := t.Context()
+	stream := Must(admin.CreateStream(ctx, jetstream.StreamConfig{Name: "events"}))
+	nc := Must(nats.Connect("writer:writer@"+os.Getenv("NATS_URL"), nats.Timeout(long)))
+	defer nc.Close()
+	js := derrnonats.JetStream{Client: Must(jetstream.New(nc))}
+	resume := derrnonats.WithResume(derrnonats.Resume{ID: "event-1", FirstSent: time.Now()})
+	Must(js.Publish(ctx, "events", nil, derrnonats.WithID("event-1")))
+	Equal(t, derrno.InDoubt(Err(js.Publish(within(t, short), "events", nil, resume))), true)
+	js.DedupWindow = 2 * long
+	Equal(t, Must(js.Publish(ctx, "events", nil, resume)).Duplicate, true)
+	Equal(t, Must(stream.Info(ctx)).State.Msgs, 1)
+}
+
+func TestCreate(t *testing.T) {
 	t.Parallel()
-	proxy, _, js := connect(t)
-	ctx := within(t, long)
-	kv := Must(js.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "owners"}))
-	OK(recipes.CreateKey(ctx, kv, "job", []byte("winner"), 0))
-	proxy.Lose("loser", ack)
-	err := recipes.CreateKey(ctx, kv, "job", []byte("loser"), 0)
-	Equal(t, errors.Is(err, jetstream.ErrKeyExists) && !derrno.InDoubt(err), true)
-	Equal(t, Must(kv.Get(ctx, "job")).Revision(), 1)
+	proxy, _, client := connect(t)
+	ctx, mine := t.Context(), []byte("mine")
+	bucket := Must(client.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "owners"}))
+	js := derrnonats.JetStream{Client: client, Timeout: long}
+	kv := js.KeyValue(bucket)
+	Equal(t, Must(kv.Create(ctx, "job", mine)), 1)
+	Equal(t, Must(kv.Create(ctx, "job", mine)), 1)
+	for _, kv := range []derrnonats.KeyValue{kv, kv.Resumed()} {
+		err := Err(kv.Create(ctx, "job", []byte("rival")))
+		Equal(t, errors.Is(err, jetstream.ErrKeyExists) && !derrno.InDoubt(err), true)
+	}
+
+	OK(bucket.Delete(ctx, "job"))
+	Equal(t, derrno.InDoubt(Err(kv.Resumed().Create(ctx, "job", mine))), true)
+	Equal(t, Must(kv.Create(ctx, "job", mine)), 3)
+
+	// The key is created, and is updated while the reply is missing.
+	js.OnRetry = func(int, error) { Must(bucket.Update(ctx, "updated", []byte("other"), 4)) }
+	proxy.Lose("mine", ack)
+	Equal(t, derrno.InDoubt(Err(js.KeyValue(bucket).Create(ctx, "updated", mine))), true)
 	Equal(t, proxy.Lost(), 1)
 }
 
@@ -186,7 +245,7 @@ func TestIncrementRecipe(t *testing.T) {
 		proxy.Lose("tokens", "\n{\"stream\"") // a rejection begins with "error" instead
 		workers.Go(func() {
 			for token := range 4 {
-				OK(recipes.Increment(ctx, kv, "n", fmt.Sprint(worker), fmt.Sprint(token), 0))
+				OK(recipes.Increment(ctx, kv, "n", fmt.Sprint(worker), fmt.Sprint(token)))
 			}
 			Equal(t, proxy.Lost(), 1)
 		})

@@ -23,9 +23,9 @@ fn module_file(directory: &Path) -> String {
         std::fs::write(directory.join(name), pins).expect("the directory is writable");
     }
     let guide = read("docs/GO.md");
-    let install = guide.lines().find(|line| line.starts_with("go mod edit"));
+    let install = guide.lines().filter(|line| line.starts_with("go mod edit"));
     let mut shell = Command::new("sh");
-    shell.args(["-c", install.expect("the guide has the command")]);
+    shell.args(["-ec", &install.collect::<Vec<_>>().join("\n")]);
     stdout(shell.current_dir(directory).env("DERRNO", root("")));
     format!("-modfile={}/go.mod", directory.display())
 }
@@ -54,17 +54,13 @@ fn nats_and_zookeeper_clients() {
         "{}",
         stdout(go(PROGRAMS, TEST).arg(&module).envs(addresses.clone()))
     );
-    let output = stdout(
-        go(PROGRAMS, "run")
-            .args([&module, "./first"])
-            .envs(addresses),
-    );
-    block::check(
-        "docs/GO.md",
-        "first",
-        &format!("```text\n{output}```\n"),
-        str::eq,
-    );
+    for program in ["first", "orders"] {
+        let mut run = go(PROGRAMS, "run");
+        run.args([&module, &format!("./{program}")]);
+        let output = stdout(run.envs(addresses.clone()));
+        let block = format!("```text\n{output}```\n");
+        block::check("docs/GO.md", program, &block, str::eq);
+    }
 }
 
 /// go-dqlite comes from Debian, whose Go packages form a GOPATH instead of modules.

@@ -36,16 +36,21 @@ fn the_source_passes_gofmt_and_vet() {
 fn no_package_links_a_dependency_or_another_system() {
     let module = stdout(&mut go("bindings/go", "list -m"));
     let module = module.trim();
-    for package in ["", "/dqlite", "/nats", "/zookeeper"] {
+    let packages: [(&str, &[&str]); 4] = [
+        ("", &[]),
+        ("/dqlite", &["", "/internal/call"]),
+        ("/nats", &[]),
+        ("/zookeeper", &[]),
+    ];
+    for (package, imports) in packages {
         let mut list = go("bindings/go", "list -deps -f");
         list.args([
             "{{if not .Standard}}{{.ImportPath}}{{end}}",
             &format!("{module}{package}"),
         ]);
-        assert_eq!(
-            stdout(&mut list),
-            format!("{module}/internal/table\n{module}{package}\n")
-        );
+        let expected = [&["/internal/table"], imports, &[package]].concat();
+        let expected = expected.iter().map(|path| module.to_owned() + path + "\n");
+        assert_eq!(stdout(&mut list), expected.collect::<String>());
     }
 }
 
@@ -53,6 +58,7 @@ fn no_package_links_a_dependency_or_another_system() {
 fn the_guide_shows_code_that_the_live_tests_run() {
     let sources = [
         "first/main.go",
+        "orders/main.go",
         "recipes/nats.go",
         "recipes/zookeeper.go",
         "dqlite/recipes.go",

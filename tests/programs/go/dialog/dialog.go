@@ -3,7 +3,6 @@ package dialog
 
 import (
 	"bufio"
-	"context"
 	"fmt"
 	"os"
 	"strings"
@@ -12,11 +11,18 @@ import (
 	derrno "example.com/derrno/bindings/go"
 )
 
-const deadline = time.Minute
+const usualTimeout = 55 * time.Second
+
+// A Write is the arguments of the command `write`.
+type Write struct {
+	Name, Key string
+	Timeout   time.Duration
+	KeyAge    time.Duration // zero unless the write is resumed
+}
 
 // A Client is an open connection.
 type Client struct {
-	Write func(ctx context.Context, write, key string, facts derrno.Facts) error
+	Write func(Write) error
 	Lock  func() error
 	Close func()
 }
@@ -30,7 +36,8 @@ func Serve(open func(addresses, name string, timeout time.Duration) (Client, err
 		switch words := strings.Fields(lines.Text()); words[0] {
 		case "open":
 			timeout, _ := time.ParseDuration(words[3] + "ms")
-			if client, err = open(words[1], words[2], timeout); err != nil {
+			client, err = open(words[1], words[2], timeout)
+			if err != nil {
 				client.discard()
 			}
 		case "lock":
@@ -38,14 +45,14 @@ func Serve(open func(addresses, name string, timeout time.Duration) (Client, err
 		case "close":
 			client.discard()
 		case "write":
-			var facts derrno.Facts
-			if words[len(words)-1] == "resent" {
-				facts = derrno.FactResent
+			write := Write{Name: words[1], Key: words[2], Timeout: usualTimeout}
+			if len(words) > 3 {
+				option := map[string]*time.Duration{"timeout": &write.Timeout, "resumed": &write.KeyAge}
+				*option[words[3]], _ = time.ParseDuration(words[4] + "ms")
 			}
-			ctx, cancel := context.WithTimeout(context.Background(), deadline)
-			err = client.Write(ctx, words[1], words[2], facts)
-			cancel()
-			if success, failure = "done", "failed"; derrno.InDoubt(err) {
+			err = client.Write(write)
+			success, failure = "done", "failed"
+			if derrno.InDoubt(err) {
 				failure = "doubt"
 			}
 		}

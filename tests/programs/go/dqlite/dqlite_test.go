@@ -2,26 +2,109 @@ package main
 
 import (
 	"context"
+	"database/sql"
 	"errors"
+	"fmt"
 	"net"
 	"os"
+	"sync"
 	"testing"
+	"time"
 
 	derrno "example.com/derrno/bindings/go"
-	_ "example.com/derrno/bindings/go/dqlite"
+	"example.com/derrno/bindings/go/dqlite"
 	. "live/scenario"
 
 	"github.com/canonical/go-dqlite/client"
 	"github.com/canonical/go-dqlite/driver"
 )
 
+func connect(t *testing.T, database string) (*Proxy, *sql.DB) {
+	address := os.Getenv("DQLITE")
+	proxy := NewProxy(t, address)
+	dial := func(ctx context.Context, _ string) (net.Conn, error) {
+		return client.DefaultDialFunc(ctx, proxy.Address)
+	}
+	return proxy, open(address, database, driver.WithDialFunc(dial))
+}
+
+func number(db *sql.DB, query string) (n int) {
+	OK(db.QueryRow(query).Scan(&n))
+	return n
+}
+
+func TestTransfersOfSeveralWorkersAreCommittedOnce(t *testing.T) {
+	const workers, transfers = 4, 25
+	proxy, db := connect(t, "bank")
+	Must(db.Exec(`CREATE TABLE transfers (id TEXT PRIMARY KEY); CREATE TABLE accounts (name, balance);
+		INSERT INTO accounts VALUES ('a', 0), ('b', 0)`))
+	proxy.Lose("COMMIT", "")
+	var group sync.WaitGroup
+	for worker := 0; worker < workers; worker++ {
+		worker := worker
+		group.Go(func() {
+			for i := 0; i < transfers; i++ {
+				OK(transfer(context.Background(), db, fmt.Sprint(worker, "-", i), "a", "b", 1))
+			}
+		})
+	}
+	group.Wait()
+	Equal(t, proxy.Lost(), 1)
+	Equal(t, number(db, "SELECT balance FROM accounts WHERE name = 'b'"), workers*transfers)
+	Equal(t, number(db, "SELECT sum(balance) FROM accounts"), 0)
+}
+
+func TestATransactionIsNeverAppliedInPart(t *testing.T) {
+	const insert = "INSERT INTO log VALUES (NULL)"
+	proxy, client := connect(t, "parts")
+	Must(client.Exec("CREATE TABLE log (id INTEGER PRIMARY KEY); INSERT INTO log VALUES (1)"))
+	ctx, db := context.Background(), dqlite.DB{Client: client, StatementTimeout: time.Minute}
+	rows := func() int { return number(client, "SELECT count(*) FROM log") }
+	for name, rest := range map[string]func(*dqlite.Tx) error{
+		"own error": func(*dqlite.Tx) error { return errors.New("insufficient funds") },
+		"script":    func(tx *dqlite.Tx) error { return Err(tx.Exec(insert + "; NONSENSE")) },
+		"no rows":   func(tx *dqlite.Tx) error { return tx.QueryRow("SELECT 1 WHERE 0").Scan(new(int)) },
+		"ignored rollback": func(tx *dqlite.Tx) error {
+			tx.Exec("INSERT OR ROLLBACK INTO log VALUES (1)")
+			tx.Exec(insert)
+			return nil
+		},
+		"open rows": func(tx *dqlite.Tx) error {
+			Must(tx.Query("SELECT id FROM log"))
+			return Err(tx.Exec(insert))
+		},
+	} {
+		err := db.Transact(ctx, func(tx *dqlite.Tx) error { Must(tx.Exec(insert)); return rest(tx) })
+		if err == nil || derrno.InDoubt(err) || rows() != 1 {
+			t.Errorf("%s: %d rows: %v", name, rows(), err)
+		}
+	}
+	func() {
+		defer func() { Equal(t, recover(), any("in the body")) }()
+		db.Transact(ctx, func(tx *dqlite.Tx) error { Must(tx.Exec(insert)); panic("in the body") })
+	}()
+	Equal(t, rows(), 1)
+
+	OK(db.Transact(ctx, func(tx *dqlite.Tx) error {
+		Equal(t, tx.QueryRow("SELECT 1 WHERE 0").Scan(new(int)), sql.ErrNoRows)
+		tx.Exec(insert)
+		return Err(tx.Query("SELECT id FROM log")) // the call closes these rows
+	}))
+	Equal(t, rows(), 2)
+
+	write := func(tx *dqlite.Tx) error { return Err(tx.Exec(insert)) }
+	proxy.Lose("COMMIT", "")
+	Equal(t, derrno.InDoubt(db.Transact(ctx, write)), true)
+	Equal(t, derrno.InDoubt(db.Resumed().Transact(ctx, write)), true) // refused
+	Equal(t, rows(), 3)
+	commits := func(tx *dqlite.Tx) error { return Err(tx.Exec(insert + "; COMMIT")) }
+	Equal(t, derrno.InDoubt(db.Transact(ctx, commits)), true)
+}
+
 func TestDqlite(t *testing.T) {
 	const resent, unknown = derrno.DoubtEarlierCopy, derrno.DoubtUnknown
 	ctx, address := context.Background(), os.Getenv("DQLITE")
-	proxy := NewProxy(t, address)
-	db := open(address, "test", driver.WithDialFunc(func(ctx context.Context, _ string) (net.Conn, error) {
-		return client.DefaultDialFunc(ctx, proxy.Address)
-	}))
+	proxy, db := connect(t, "test")
 	count := func(name string) (n int) {
 		OK(db.QueryRow("SELECT count(*) FROM jobs WHERE name = ?", name).Scan(&n))
 		return n

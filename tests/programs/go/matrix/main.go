@@ -3,20 +3,20 @@ package main
 
 import (
 	"context"
-	"crypto/rand"
 	"os"
 	"time"
 
 	derrno "example.com/derrno/bindings/go"
+	"example.com/derrno/bindings/go/derrnonats"
+	"example.com/derrno/bindings/go/derrnozk"
 	"live/dialog"
 	"live/recipes"
+	. "live/scenario"
 
 	"github.com/go-zookeeper/zk"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 )
-
-const dedupWindow = 2 * time.Minute
 
 func main() {
 	if os.Args[1] == "nats" {
@@ -31,20 +31,31 @@ func openNATS(address, name string, timeout time.Duration) (c dialog.Client, err
 	if err != nil {
 		return c, err
 	}
-	c.Close, recipes.AttemptTimeout = nc.Close, timeout
+	c.Close = nc.Close
 	js, err := jetstream.New(nc, jetstream.WithDefaultTimeout(timeout))
 	if err != nil {
 		return c, err
 	}
 	kv, err := js.KeyValue(context.Background(), name)
-	c.Write = func(ctx context.Context, write, key string, facts derrno.Facts) error {
-		switch write {
+	c.Write = func(w dialog.Write) error {
+		ctx, subject := context.Background(), name+"."+w.Key
+		once := derrnonats.JetStream{Client: js, Timeout: w.Timeout}
+		switch w.Name {
 		case "recipe":
-			return recipes.Publish(ctx, js, name+"."+key, key, nil, dedupWindow, facts)
+			option := derrnonats.WithID(w.Key)
+			if w.KeyAge != 0 {
+				resume := derrnonats.Resume{ID: w.Key, FirstSent: time.Now().Add(-w.KeyAge)}
+				option = derrnonats.WithResume(resume)
+			}
+			return Err(once.Publish(ctx, subject, nil, option))
 		case "create":
-			return recipes.CreateKey(ctx, kv, key, []byte(key), facts)
+			bucket := once.KeyValue(kv)
+			if w.KeyAge != 0 {
+				bucket = bucket.Resumed()
+			}
+			return Err(bucket.Create(ctx, w.Key, []byte(w.Key)))
 		}
-		return recipes.Append(ctx, js, name+"."+key, nil)
+		return recipes.Append(ctx, js, subject, nil, w.Timeout)
 	}
 	return c, err
 }
@@ -54,27 +65,25 @@ func openZooKeeper(address, name string, timeout time.Duration) (c dialog.Client
 	if err != nil {
 		return c, err
 	}
-	root, acl, lockNode := "/"+name, zk.WorldACL(zk.PermAll), ""
-	c.Close = conn.Close
-	c.Lock = func() (err error) {
-		token := rand.Text()
-		if err = zk.NewLock(conn, root+"/lock", acl).LockWithData([]byte(token)); err == nil {
-			lockNode, err = recipes.LockNode(conn, root+"/lock", token)
+	root, acl := "/"+name, zk.WorldACL(zk.PermAll)
+	lock := zk.NewLock(conn, root+"/lock", acl)
+	c.Close, c.Lock = conn.Close, lock.Lock
+	c.Write = func(w dialog.Write) error {
+		ctx, z := context.Background(), derrnozk.ZooKeeper{Client: conn, Timeout: w.Timeout}
+		if w.KeyAge != 0 {
+			z = z.Resumed()
 		}
-		return err
-	}
-	c.Write = func(ctx context.Context, write, key string, facts derrno.Facts) error {
-		switch write {
+		switch w.Name {
 		case "recipe":
-			return recipes.CreateNode(ctx, conn, root+"/"+key, []byte(key), acl, facts)
+			return Err(z.CreateOnce(ctx, root+"/"+w.Key, []byte(w.Key)))
 		case "locked":
-			return recipes.SetLocked(ctx, conn, lockNode, root+"/data", []byte(key), facts)
+			return Err(z.SetLocked(ctx, lock, root+"/data", []byte(w.Key)))
 		}
 		return derrno.Request{
-			Operation: derrno.OpWrite | derrno.OpNewSession, Facts: derrno.FactSingleStep,
+			Operation: derrno.OpSingleWrite | derrno.OpNewSession, Facts: derrno.FactSingleStep,
+			Timeout: w.Timeout,
 			Send: func(context.Context) error {
-				_, err := conn.Create(root+"/"+key+"-", nil, zk.FlagSequence, acl)
-				return err
+				return Err(conn.Create(root+"/"+w.Key+"-", nil, zk.FlagSequence, acl))
 			},
 		}.Do(ctx)
 	}

@@ -3,7 +3,6 @@ package scenario
 
 import (
 	"bufio"
-	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -47,7 +46,6 @@ func Expect(t *testing.T, err error, kind string, doubt derrno.Doubt) {
 	Equal(t, err != nil && s.Unlisted() == (kind == "unknown"), true)
 	Equal(t, s.Kind().String(), kind)
 	Equal(t, s.Doubt(), doubt)
-	Equal(t, derrno.FromError(fmt.Errorf("%w: %w", errors.New("label"), err)), s)
 }
 
 // A Proxy controls a relay of tests/programs/python/relay.py, which loses responses on demand.

@@ -29,7 +29,9 @@ def build(home, *arguments, **variables):
 def build_with_modules(directory):
     home = Path(tempfile.mkdtemp(dir=directory))
     pins = (PINS / "go.mod").read_text().replace("derrno/tests", "live")
-    (home / "go.mod").write_text(f'{pins}require {MODULE} v0.0.0\nreplace {MODULE} => "{PACKAGE}"')
+    for part in "", "/derrnonats", "/derrnozk":
+        pins += f'require {MODULE}{part} v0.0.0\nreplace {MODULE}{part} => "{PACKAGE}{part}"\n'
+    (home / "go.mod").write_text(pins)
     (home / "go.sum").write_text((PINS / "go.sum").read_text())
     return build(home, f"-modfile={home}/go.mod", "./matrix")
 
@@ -72,7 +74,7 @@ CLIENTS = [
         version=pinned(r"(\S+) +\S+-go-dqlite-dev", ROOT / "tests/setup/packages.txt"),
         command=build_dqlite,
         writes={"plain": PLAIN, "transaction": PLAIN, "recipe": RECIPE},
-        transactions=("transaction",),
+        transactions=("transaction", "recipe"),
         hides_unsent=("idle_close",),
         requires=Setting("a `sql.Conn` instead of `DB.Exec`", write="plain", fault="reply_reset"),
     ),
