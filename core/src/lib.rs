@@ -81,14 +81,12 @@
 #[cfg(any(test, feature = "std", feature = "custom"))]
 extern crate std;
 
-mod args;
 mod code;
 mod convert;
 #[cfg(feature = "defmt")]
 mod defmt;
 mod domain;
 mod doubt;
-mod fields;
 #[rustfmt::skip]
 mod generated;
 mod http_fallback;
@@ -271,7 +269,7 @@ pub mod internal {
     pub use crate::table::{declare, parts as table};
 
     pub mod fields {
-        pub use crate::fields::{Wrapped, wrapped_status};
+        pub use crate::log::fields::{Wrapped, wrapped_status};
     }
 
     pub mod packed_sqlstate {

@@ -175,7 +175,7 @@ wrapper! {
 
     const FIELD_WORDS: usize = E::FIELD_WORDS;
 
-    fn append_fields(&self, args: crate::args::Args) -> crate::args::Args {
+    fn append_fields(&self, args: crate::log::Args) -> crate::log::Args {
         match self {
             Self::WouldBlock => args,
             Self::Other(error) => error.append_fields(args),

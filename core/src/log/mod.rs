@@ -33,6 +33,7 @@
 //!
 #![doc = include_str!("WIRE.md")]
 
+mod args;
 mod backtrace;
 mod boot;
 #[cfg(feature = "logger")]
@@ -41,6 +42,7 @@ mod crash;
 pub mod dump;
 #[cfg(any(feature = "std", feature = "store"))]
 mod entry;
+pub(crate) mod fields;
 mod frame;
 mod journal;
 #[cfg(feature = "logger")]
@@ -54,8 +56,6 @@ mod serde;
 mod store;
 mod text;
 mod tracker;
-
-use crate::args;
 
 pub use args::{Arg, Args, MAX_ARGS};
 pub use backtrace::{Backtrace, MAX_BACKTRACE};

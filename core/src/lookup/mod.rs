@@ -14,10 +14,10 @@ pub use custom::RegisterError;
 
 use core::time::Duration;
 
-use crate::args::Args;
 use crate::code::Code;
 use crate::domain::Domain;
 use crate::doubt::Facts;
+use crate::log::Args;
 use crate::projection::Errno;
 use crate::retry::{Failure, milliseconds};
 use crate::status::Status;

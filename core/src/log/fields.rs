@@ -1,7 +1,7 @@
 //! Logs an error that is wrapped in another. `#[derive(ToStatus)]` generates the calls.
 
+use super::args::Args;
 use crate::ToStatus;
-use crate::args::Args;
 
 /// An error that is a field of another error.
 #[diagnostic::on_unimplemented(
