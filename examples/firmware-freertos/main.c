@@ -78,9 +78,10 @@ static void storage_task(void *unused) {
         // Repeated events are merged while they are in the journal, so saving less often reduces
         // flash wear.
         vTaskDelay(pdMS_TO_TICKS(550));
-        rc = derrno_store_save(&store); // if this fails, the records stay in RAM
-        while (connected && derrno_store_peek(&store, &frame) > 0 &&
-               board_send(frame.bytes, frame.size) && derrno_store_confirm(&store, &frame) == 0) {}
+        rc = derrno_store_save(&store); // if this fails, the records are sent from RAM
+        while (connected && derrno_store_peek(&store, &frame) &&
+               board_send(frame.bytes, frame.size))
+            derrno_store_confirm(&store, &frame);
         if (connected) board_power_off(rc); // the end of the example
     }
 }

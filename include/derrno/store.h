@@ -10,8 +10,8 @@
 //
 //     derrno_store_save(&store);         // at startup, and then every few minutes
 //     struct derrno_frame frame;
-//     while (derrno_store_peek(&store, &frame) > 0 && send(frame.bytes, frame.size) &&
-//            derrno_store_confirm(&store, &frame) == 0) {}
+//     while (derrno_store_peek(&store, &frame) && send(frame.bytes, frame.size))
+//         derrno_store_confirm(&store, &frame);
 //
 // The store is never full. When it runs out of space, it merges repeats as the journal does, and
 // keeps as many distinct records as fit in a quarter of its size, up to 4 KiB. A record takes 64 to
@@ -21,6 +21,12 @@
 // The store steps over cells that do not retain a write, and logs boot:FLASH_DEFECT the first time.
 // If reading a cell resets the device twice in a row, as a torn word can on flash with ECC, the
 // store ignores the rest of that half until it has erased it.
+//
+// If it cannot save at all, for example because an erase fails, it logs boot:STORE_FAILED, and
+// derrno_store_peek() returns the journal's records too. They still survive a reset, but not a
+// power loss. Of the calls that need an erase, only the 1st, 2nd, 4th, 8th and so on try it, at
+// most 65,536 calls apart, until the erased half has been put to use. That count also survives a
+// reset.
 //
 // Call these functions from one task, and do not also call derrno_log_confirm(). No pointer may be
 // NULL. The functions are defined in this header, so each source file that calls them gets its own
@@ -51,8 +57,8 @@ struct derrno_flash {
     uint32_t page_size;
 };
 
-// The errors of a store. The call may be retried. No record is lost, unless the store holds more
-// distinct records than it promises to keep.
+// The errors of a store. It remains usable after any of them, and no record is lost unless it holds
+// more distinct records than it promises to keep.
 enum {
     // A function of the driver failed.
     DERRNO_STORE_FLASH = -1,
@@ -64,8 +70,11 @@ enum {
     // derrno_store_open() has not succeeded.
     DERRNO_STORE_NOT_OPEN = -4,
     // Reading the flash has reset the device again and again, even after an erase. The store does
-    // not open until the power has been cycled.
-    DERRNO_STORE_UNREADABLE = -5
+    // not use the flash until the power has been cycled.
+    DERRNO_STORE_UNREADABLE = -5,
+    // The store did not try to write, because of earlier failures. It is pausing between erases, or
+    // must first deliver records that it could not read for a time.
+    DERRNO_STORE_POSTPONED = -6
 };
 
 // What the newest entry says about the store. Positions are cells from the start of the region.
@@ -76,6 +85,12 @@ struct derrno_store_state_ {
     uint32_t room; // the number of cells after `end` that may be written
     uint32_t next_sequence, boot;
     uint32_t reported; // DERRNO_DEFECT_IS_REPORTED_ or 0
+    // Whether these fields describe the active bank. They do not before the flash has been read, or
+    // after a write that may have switched banks.
+    uint32_t is_known;
+    // The sequence number of the first unconfirmed record and the position after it, or 0 if that
+    // record has not been read.
+    uint32_t first_sequence, first_end;
 };
 
 // A queue of records in flash. The fields are private.
@@ -84,27 +99,34 @@ struct derrno_store {
     struct derrno_store_state_ state_;
     uint32_t bank_cells_; // 0 if the store is not open
     uint32_t defects_;    // the number of writes that have failed during the current call
+    uint32_t is_failing_; // whether an operation has failed since the last successful write
+    uint32_t is_logged_;  // whether boot:STORE_FAILED was logged since then and the last erase
     uint32_t entry_[32];  // the entry that was read last, or that is about to be written
 };
 
 // Opens the store, and restores the journal's boot count and sequence numbers after a power loss.
 // Call it before anything else reads the journal. `flash` must outlive the store. The region needs
 // no preparation: any other data in it is erased when the space is needed. If an update moves or
-// resizes it, earlier records may be lost or sent again. Returns 0 or an error.
+// resizes it, earlier records may be lost or sent again.
+//
+// Returns 0 or DERRNO_STORE_INVALID_RANGE. If the flash cannot be read, the store still opens, and
+// works without it.
 static inline int derrno_store_open(struct derrno_store *store, const struct derrno_flash *flash);
 
 // Moves the journal's records to flash. A record leaves the journal only after it has been written
-// and read back. The call does not access the flash if the journal is empty, and otherwise may
-// erase half of the region. Returns 0 or an error.
+// and read back. The call does not write to the flash if the journal is empty, and otherwise may
+// erase half of the region. Returns 0, or an error if some records are still only in RAM. The store
+// has then logged the failure, and derrno_store_peek() returns those records too, so keep sending.
 static inline int derrno_store_save(struct derrno_store *store);
 
-// Encodes the oldest stored record, which does not change until it is confirmed. Returns 1, 0 if
-// there is no record, or an error. Unless it returns 1, it sets `frame->size` to 0.
-static inline int derrno_store_peek(struct derrno_store *store, struct derrno_frame *frame);
+// Encodes the oldest stored record, which does not change until it is confirmed. While the store
+// cannot save, the records in the journal follow the stored ones. Returns false, and sets
+// `frame->size` to 0, if there is no record.
+static inline bool derrno_store_peek(struct derrno_store *store, struct derrno_frame *frame);
 
 // Removes the record of a frame that has been sent. Does nothing if the frame is empty or was
-// already confirmed. The call may erase half of the region. Returns 0 or an error. After an error
-// or a power loss, the frame may be returned again; `derrno decode` ignores the duplicate.
+// already confirmed. The call may erase half of the region. Returns 0 or an error, which you may
+// ignore: the record is removed nevertheless, but a power loss can bring it back.
 static inline int derrno_store_confirm(struct derrno_store *store,
                                        const struct derrno_frame *frame);
 
@@ -289,17 +311,35 @@ static inline void derrno_entry_to_record_(const uint32_t *entry, struct derrno_
     derrno_entry_copy_(record->backtrace, entry + DERRNO_ENTRY_BACKTRACE_, DERRNO_MAX_BACKTRACE);
 }
 
-// The words of the read guard, which remembers across resets which part of the store faults when it
-// is read. They are in the journal's memory, but only the store uses them, so they need no lock.
+// The guard remembers across resets how the flash fails. Its words are in the journal's memory, but
+// only the store uses them, so they need no lock. The three between these two hold the fields.
 enum {
     DERRNO_GUARD_READING_, // the cell that is being read, XORed with the tag
-    DERRNO_GUARD_SUSPECT_, // that word at the last reset, until the cell has been read
-    DERRNO_GUARD_LIMITS_,  // 16 bits for each bank: the number of cells at its end to skip
-    DERRNO_GUARD_FAULTS_,
-    DERRNO_GUARD_CHECK_
+    DERRNO_GUARD_CHECK_ = 4
+};
+
+// The fields of the guard, each as the position of its first bit and its width.
+#define DERRNO_FIELD_(start, width) ((start) << 8 | (width))
+enum {
+    // For each bank, the number of cells at its end that must not be read.
+    DERRNO_GUARD_FIRST_LIMIT_ = DERRNO_FIELD_(32, 16),
+    DERRNO_GUARD_SECOND_LIMIT_ = DERRNO_FIELD_(48, 16),
+    // One more than the cell whose read the last reset interrupted, until that cell has been read.
+    DERRNO_GUARD_SUSPECT_ = DERRNO_FIELD_(64, 16),
+    // The store's head, which is ahead of the one in flash if a confirmation could not be written.
+    DERRNO_GUARD_HEAD_ = DERRNO_FIELD_(80, 16),
+    // The number of erases to refuse before the next one. The pause after that is 2^level - 1.
+    DERRNO_GUARD_WAIT_ = DERRNO_FIELD_(96, 16),
+    DERRNO_GUARD_LEVEL_ = DERRNO_FIELD_(112, 5),
+    DERRNO_GUARD_FAULTS_ = DERRNO_FIELD_(120, 4),
+    // Set if a record has been confirmed in the journal since the store last saved one.
+    DERRNO_GUARD_BYPASSED_ = DERRNO_FIELD_(124, 1)
 };
 #define DERRNO_GUARD_TAG_ 0xecc05afeu
 #define DERRNO_GUARD_MAX_FAULTS_ 8u
+#define DERRNO_GUARD_MAX_LEVEL_ 16u
+// The head if every record in flash has been confirmed, including one whose write seemed to fail.
+#define DERRNO_GUARD_ALL_CONFIRMED_ 0xffffu
 
 // Keeps an inlined driver's loads between the stores to the guard.
 #ifdef __GNUC__
@@ -312,32 +352,51 @@ static inline volatile uint32_t *derrno_guard_(void) {
     return derrno_journal + DERRNO_JOURNAL_GUARD_;
 }
 
-// Returns the limits or the number of faults.
-static inline uint32_t derrno_guard_get_(unsigned word) {
-    const volatile uint32_t *const guard = derrno_guard_();
-    const uint32_t check = guard[DERRNO_GUARD_LIMITS_] ^ guard[DERRNO_GUARD_FAULTS_];
-    return guard[DERRNO_GUARD_CHECK_] == (check ^ DERRNO_GUARD_TAG_) ? guard[word] : 0;
+// Returns a field. All of them are 0 after a power loss.
+static inline uint32_t derrno_guard_get_(unsigned field) {
+    volatile uint32_t *const guard = derrno_guard_();
+    const unsigned start = field >> 8, width = field & 0xff;
+    uint32_t check = DERRNO_GUARD_TAG_, i;
+    for (i = 1; i <= DERRNO_GUARD_CHECK_; i++) check ^= guard[i];
+    if (check != 0) {
+        for (i = 1; i < DERRNO_GUARD_CHECK_; i++) guard[i] = 0;
+        guard[DERRNO_GUARD_CHECK_] = DERRNO_GUARD_TAG_;
+    }
+    return guard[start / 32] >> start % 32 & ((UINT32_C(1) << width) - 1);
 }
 
-// Counts a fault and skips its bank from `cell` on, or else allows that whole bank to be read.
-static inline void derrno_guard_set_(uint32_t cell, uint32_t bank_cells, bool is_fault) {
+// Sets a field to a value that fits in it.
+static inline void derrno_guard_set_(unsigned field, uint32_t value) {
     volatile uint32_t *const guard = derrno_guard_();
-    const uint32_t faults = derrno_guard_get_(DERRNO_GUARD_FAULTS_) + is_fault;
-    const unsigned shift = cell < bank_cells ? 0 : 16;
-    uint32_t limits = derrno_guard_get_(DERRNO_GUARD_LIMITS_) & ~(UINT32_C(0xffff) << shift);
-    if (is_fault) limits |= ((cell < bank_cells ? bank_cells : 2 * bank_cells) - cell) << shift;
-    guard[DERRNO_GUARD_LIMITS_] = limits;
-    guard[DERRNO_GUARD_FAULTS_] = faults;
-    guard[DERRNO_GUARD_CHECK_] = limits ^ faults ^ DERRNO_GUARD_TAG_;
+    const unsigned start = field >> 8;
+    const uint32_t change = (derrno_guard_get_(field) ^ value) << start % 32;
+    guard[start / 32] = guard[start / 32] ^ change;
+    guard[DERRNO_GUARD_CHECK_] = guard[DERRNO_GUARD_CHECK_] ^ change;
+}
+
+// Returns the field that limits the bank of a cell.
+static inline unsigned derrno_guard_limit_(uint32_t cell, uint32_t bank_cells) {
+    return cell < bank_cells ? DERRNO_GUARD_FIRST_LIMIT_ : DERRNO_GUARD_SECOND_LIMIT_;
+}
+
+// Counts a request to erase a bank. Only the 1st, 2nd, 4th, 8th and so on are allowed, and
+// eventually every 65,536th.
+static inline bool derrno_guard_may_erase_(void) {
+    const uint32_t wait = derrno_guard_get_(DERRNO_GUARD_WAIT_);
+    const uint32_t level = derrno_guard_get_(DERRNO_GUARD_LEVEL_);
+    derrno_guard_set_(DERRNO_GUARD_WAIT_, (wait != 0 ? wait : UINT32_C(1) << level) - 1);
+    if (wait == 0 && level < DERRNO_GUARD_MAX_LEVEL_)
+        derrno_guard_set_(DERRNO_GUARD_LEVEL_, level + 1);
+    return wait == 0;
 }
 
 // Reads a cell. Returns 1, 0 if it is outside the store or must not be read, or an error.
 static inline int derrno_store_read_cell_(const struct derrno_store *store, uint32_t cell,
                                           uint32_t *words) {
     volatile uint32_t *const guard = derrno_guard_();
-    const uint32_t limits = derrno_guard_get_(DERRNO_GUARD_LIMITS_), bank = store->bank_cells_;
+    const uint32_t bank = store->bank_cells_;
     int rc;
-    if (cell < bank ? cell + (limits & 0xffffu) >= bank : cell + (limits >> 16) >= 2 * bank)
+    if (cell + derrno_guard_get_(derrno_guard_limit_(cell, bank)) >= (cell < bank ? 1 : 2) * bank)
         return 0;
     guard[DERRNO_GUARD_READING_] = cell ^ DERRNO_GUARD_TAG_;
     DERRNO_BARRIER_();
@@ -345,8 +404,8 @@ static inline int derrno_store_read_cell_(const struct derrno_store *store, uint
     DERRNO_BARRIER_();
     guard[DERRNO_GUARD_READING_] = 0;
     if (rc != 0) return DERRNO_STORE_FLASH;
-    if (guard[DERRNO_GUARD_SUSPECT_] == (cell ^ DERRNO_GUARD_TAG_))
-        guard[DERRNO_GUARD_SUSPECT_] = 0;
+    if (derrno_guard_get_(DERRNO_GUARD_SUSPECT_) == cell + 1)
+        derrno_guard_set_(DERRNO_GUARD_SUSPECT_, 0);
     return 1;
 }
 
@@ -393,6 +452,8 @@ static inline void derrno_store_adopt_(const struct derrno_store *store, uint32_
     state->next_sequence = entry[DERRNO_ENTRY_SEQUENCE_] + DERRNO_SPAN_OF_(entry);
     state->boot = entry[DERRNO_ENTRY_HEAD_AND_BOOT_] >> 16;
     state->reported = entry[DERRNO_ENTRY_SHAPE_] & DERRNO_DEFECT_IS_REPORTED_;
+    state->is_known = true;
+    state->first_end = 0;
 }
 
 // Completes the current entry, writes it and reads it back. Returns 1, an error, or 0 if the cells
@@ -409,13 +470,21 @@ static inline int derrno_store_write_(struct derrno_store *store, uint32_t at, u
     entry[DERRNO_ENTRY_HEAD_AND_BOOT_] = head | boot << 16;
     entry[DERRNO_ENTRY_CHECK_] = check = derrno_entry_check_(entry);
     state->room = 0; // if this call fails, the next write starts with a compaction
+    derrno_guard_set_(DERRNO_GUARD_HEAD_, state->head); // ALL_CONFIRMED must not cover this entry
     // Some drivers report a defective cell as an error, and some do not notice it.
     has_failed = store->flash_->write(store->flash_->context, at * DERRNO_CELL_, entry,
                                       cells * DERRNO_CELL_) != 0;
     if ((rc = derrno_store_read_(store, &at)) < 0) return rc;
     if (rc != 0 && entry[DERRNO_ENTRY_CHECK_] == check) {
         if (has_failed) return DERRNO_STORE_FLASH;
-        if (head != DERRNO_ENTRY_NO_HEAD_) derrno_store_adopt_(store, at, state);
+        if (head == DERRNO_ENTRY_NO_HEAD_) return 1;
+        derrno_store_adopt_(store, at, state);
+        store->is_failing_ = store->is_logged_ = false;
+        // A bank that gets this full was worth its erase. A compaction alone fills less.
+        if (state->room < store->bank_cells_ / 4) {
+            derrno_guard_set_(DERRNO_GUARD_WAIT_, 0);
+            derrno_guard_set_(DERRNO_GUARD_LEVEL_, 0);
+        }
         return 1;
     }
     if (store->defects_++ >= DERRNO_STORE_MAX_DEFECTS_)
@@ -439,8 +508,12 @@ static inline void derrno_store_mark_(struct derrno_store *store) {
 
 // Reads the state from the newest entry.
 static inline int derrno_store_load_(struct derrno_store *store) {
-    struct derrno_store_state_ state = {0, 0, 0, 0, 0, 0, 0};
-    uint32_t at = 0;
+    struct derrno_store_state_ state = {0, 0, 0, 0, 0, 0, 0, true, 0, 0};
+    uint32_t at = 0, head, lock;
+    if (store->bank_cells_ == 0) return DERRNO_STORE_NOT_OPEN;
+    // A fault that an erase does not cure must not cause a boot loop either.
+    if (derrno_guard_get_(DERRNO_GUARD_FAULTS_) >= DERRNO_GUARD_MAX_FAULTS_)
+        return DERRNO_STORE_UNREADABLE;
     while (at < 2 * store->bank_cells_) {
         const bool must_be_blank = at < state.end + state.room;
         const int cells = derrno_store_read_(store, &at);
@@ -452,9 +525,31 @@ static inline int derrno_store_load_(struct derrno_store *store) {
             state.room = 0;
     }
     // A compaction leaves a bank with unreadable cells, or erases it.
-    if (derrno_guard_get_(DERRNO_GUARD_LIMITS_) != 0) state.room = 0;
+    if (derrno_guard_get_(DERRNO_GUARD_FIRST_LIMIT_) != 0 ||
+        derrno_guard_get_(DERRNO_GUARD_SECOND_LIMIT_) != 0)
+        state.room = 0;
+    head = derrno_guard_get_(DERRNO_GUARD_HEAD_);
+    if (head == DERRNO_GUARD_ALL_CONFIRMED_) head = state.end;
+    if (head > state.head && head <= state.end) state.head = head;
     store->state_ = state;
+    lock = derrno_log_lock_();
+    derrno_journal_continue(derrno_journal, derrno_log_slots_, DERRNO_CAST(uint16_t, state.boot),
+                            state.next_sequence);
+    derrno_log_unlock_(lock);
     return 0;
+}
+
+// Reads the first unconfirmed record. Returns 1, 0 if there is none, or an error.
+static inline int derrno_store_first_(struct derrno_store *store) {
+    struct derrno_store_state_ *const state = &store->state_;
+    uint32_t at;
+    int rc;
+    if (!state->is_known && (rc = derrno_store_load_(store)) < 0) return rc;
+    at = state->head;
+    if ((rc = derrno_store_next_(store, &at, state->end)) < 0) return rc;
+    state->first_sequence = store->entry_[DERRNO_ENTRY_SEQUENCE_];
+    state->first_end = rc == 0 ? 0 : at;
+    return rc;
 }
 
 // The records that a compaction merges into one. `first` and `last` are their positions.
@@ -548,14 +643,17 @@ static inline int derrno_store_compact_(struct derrno_store *store) {
     struct derrno_store_state_ *const state = &store->state_;
     const struct derrno_flash *const flash = store->flash_;
     uint32_t *const entry = store->entry_, count = 0, sequence = 0, events = 0, bank, first, at, i;
-    // A write that reported a failure may have succeeded, and switched banks.
-    int rc = derrno_store_load_(store);
-    if (rc < 0) return rc;
+    int rc;
+    if (!derrno_guard_may_erase_()) return DERRNO_STORE_POSTPONED;
+    // Each attempt is reported, in case the journal has dropped the earlier report.
+    store->is_logged_ = false;
+    // A write that reported a failure may have succeeded.
+    if ((rc = derrno_store_load_(store)) < 0) return rc;
     state->room = 0;
     bank = state->end != 0 && state->end <= store->bank_cells_ ? store->bank_cells_ : 0;
     for (i = 0; i < flash->size / 2; i += flash->page_size)
         if (flash->erase(flash->context, bank * DERRNO_CELL_ + i) != 0) return DERRNO_STORE_FLASH;
-    derrno_guard_set_(bank, store->bank_cells_, false);
+    derrno_guard_set_(derrno_guard_limit_(bank, store->bank_cells_), 0);
 
     at = state->head;
     if ((rc = derrno_store_next_(store, &at, state->end)) < 0) return rc;
@@ -573,6 +671,7 @@ static inline int derrno_store_compact_(struct derrno_store *store) {
     for (at = bank;; at += i) {
         if (count == 0) {
             derrno_store_mark_(store);
+            state->is_known = false;
         } else {
             if ((rc = derrno_store_merge_(store, &causes[count - 1])) < 0) return rc;
             // The last record reports the evicted events as dropped.
@@ -592,94 +691,130 @@ static inline int derrno_store_compact_(struct derrno_store *store) {
     }
 }
 
+// If `rc` is an error, makes derrno_store_peek() fall back to the journal, and reports that.
+// Returns the error, or else 0.
+static inline int derrno_store_report_(struct derrno_store *store, int rc) {
+    if (rc >= 0) return 0;
+    if (!store->is_logged_) derrno_log_notice_(DERRNO_BOOT_STORE_FAILED);
+    store->is_failing_ = store->is_logged_ = true;
+    return rc;
+}
+
+// Removes the current entry's record from the journal.
+static inline void derrno_store_confirm_journal_(const struct derrno_store *store) {
+    const uint32_t lock = derrno_log_lock_();
+    derrno_journal_confirm(derrno_journal, derrno_log_slots_,
+                           store->entry_[DERRNO_ENTRY_SEQUENCE_]);
+    derrno_log_unlock_(lock);
+}
+
+// Copies the journal's next unsaved record and the current boot number. Returns false if there is
+// no such record.
+static inline bool derrno_store_peek_journal_(struct derrno_store *store, uint32_t *boot) {
+    uint32_t *const entry = store->entry_;
+    while (derrno_entry_from_journal_(entry, boot)) {
+        // A reset or an error after the write leaves a saved record in the journal.
+        if (entry[DERRNO_ENTRY_SEQUENCE_] + DERRNO_SPAN_OF_(entry) != store->state_.next_sequence ||
+            derrno_guard_get_(DERRNO_GUARD_BYPASSED_))
+            return true;
+        derrno_store_confirm_journal_(store);
+    }
+    return false;
+}
+
 static inline int derrno_store_open(struct derrno_store *store, const struct derrno_flash *flash) {
     const uint32_t size = flash->size, page = flash->page_size;
     volatile uint32_t *const guard = derrno_guard_();
-    const uint32_t reading = guard[DERRNO_GUARD_READING_], bank_cells = size / (2 * DERRNO_CELL_);
-    uint32_t lock;
+    const uint32_t cell = guard[DERRNO_GUARD_READING_] ^ DERRNO_GUARD_TAG_;
+    const uint32_t bank_cells = size / (2 * DERRNO_CELL_);
     store->flash_ = flash;
-    store->bank_cells_ = 0;
+    store->bank_cells_ = store->state_.next_sequence = store->state_.first_end = 0;
+    store->state_.is_known = store->is_failing_ = store->is_logged_ = false;
     if (size < DERRNO_STORE_MIN_SIZE_ || size > DERRNO_STORE_MAX_SIZE_ || page < DERRNO_CELL_ ||
         (page & (page - 1)) != 0 || (size & (2 * page - 1)) != 0)
-        return DERRNO_STORE_INVALID_RANGE;
-    guard[DERRNO_GUARD_READING_] = 0;
-    if ((reading ^ DERRNO_GUARD_TAG_) < 2 * bank_cells) {
-        // The last reset interrupted a read. Once can be a coincidence.
-        if (reading == guard[DERRNO_GUARD_SUSPECT_])
-            derrno_guard_set_(reading ^ DERRNO_GUARD_TAG_, bank_cells, true);
-        guard[DERRNO_GUARD_SUSPECT_] = reading;
-    }
-    // A fault that an erase does not cure must not cause a boot loop either.
-    if (derrno_guard_get_(DERRNO_GUARD_FAULTS_) >= DERRNO_GUARD_MAX_FAULTS_)
-        return DERRNO_STORE_UNREADABLE;
+        return derrno_store_report_(store, DERRNO_STORE_INVALID_RANGE);
     store->bank_cells_ = bank_cells;
-    if (derrno_store_load_(store) < 0) {
-        store->bank_cells_ = 0;
-        return DERRNO_STORE_FLASH;
+    guard[DERRNO_GUARD_READING_] = 0;
+    if (cell < 2 * bank_cells) {
+        // The last reset interrupted a read. Once can be a coincidence.
+        if (derrno_guard_get_(DERRNO_GUARD_SUSPECT_) == cell + 1) {
+            derrno_guard_set_(derrno_guard_limit_(cell, bank_cells),
+                              (cell < bank_cells ? 1 : 2) * bank_cells - cell);
+            derrno_guard_set_(DERRNO_GUARD_FAULTS_, derrno_guard_get_(DERRNO_GUARD_FAULTS_) + 1);
+        }
+        derrno_guard_set_(DERRNO_GUARD_SUSPECT_, cell + 1);
     }
-    lock = derrno_log_lock_();
-    derrno_journal_continue(derrno_journal, derrno_log_slots_,
-                            DERRNO_CAST(uint16_t, store->state_.boot), store->state_.next_sequence);
-    derrno_log_unlock_(lock);
+    derrno_store_report_(store, derrno_store_load_(store));
     return 0;
 }
 
 static inline int derrno_store_save(struct derrno_store *store) {
     const struct derrno_store_state_ *const state = &store->state_;
-    uint32_t *const entry = store->entry_, boot;
+    uint32_t boot;
     size_t saved = 0;
-    if (store->bank_cells_ == 0) return DERRNO_STORE_NOT_OPEN;
+    // The journal can continue the store's numbering only until it is first read.
+    int rc = state->is_known ? 0 : derrno_store_load_(store);
     store->defects_ = 0;
     // The limit covers every record that is currently in the journal. Without it, an error storm
     // could prevent the call from returning.
-    while (saved <= derrno_log_slots_ && derrno_entry_from_journal_(entry, &boot)) {
-        int rc = 1; // after a reset between the write and the confirmation, it is already in flash
-        if (state->room < DERRNO_MAX_CELLS_)
+    while (rc >= 0 && saved <= derrno_log_slots_ && derrno_store_peek_journal_(store, &boot)) {
+        if (state->room < DERRNO_MAX_CELLS_) {
             rc = derrno_store_compact_(store);
-        else if (entry[DERRNO_ENTRY_SEQUENCE_] + DERRNO_SPAN_OF_(entry) != state->next_sequence)
+        } else if (derrno_guard_get_(DERRNO_GUARD_BYPASSED_)) {
+            // A compaction numbers the records consecutively, so none may be saved behind the gap
+            // that those sent from the journal have left.
+            if ((rc = derrno_store_first_(store)) > 0) rc = DERRNO_STORE_POSTPONED;
+            if (rc == 0) derrno_guard_set_(DERRNO_GUARD_BYPASSED_, 0);
+        } else {
             rc = derrno_store_write_(store, state->end, state->generation, state->head, boot);
-        if (rc < 0) return rc;
-        if (rc > 0) {
-            const uint32_t lock = derrno_log_lock_();
-            derrno_journal_confirm(derrno_journal, derrno_log_slots_,
-                                   entry[DERRNO_ENTRY_SEQUENCE_]);
-            derrno_log_unlock_(lock);
+            if (rc <= 0) continue;
+            derrno_store_confirm_journal_(store);
             saved++;
         }
     }
-    return 0;
+    return derrno_store_report_(store, rc);
 }
 
-static inline int derrno_store_peek(struct derrno_store *store, struct derrno_frame *frame) {
+static inline bool derrno_store_peek(struct derrno_store *store, struct derrno_frame *frame) {
     struct derrno_record_ record;
-    uint32_t at;
-    int rc;
+    const bool was_failing = store->is_failing_;
+    const int rc = derrno_store_first_(store);
+    uint32_t boot;
     frame->size = 0;
-    if (store->bank_cells_ == 0) return DERRNO_STORE_NOT_OPEN;
-    at = store->state_.head;
-    if ((rc = derrno_store_next_(store, &at, store->state_.end)) <= 0) return rc;
+    // No record may be saved behind one that cannot be read.
+    if (derrno_store_report_(store, rc) < 0) store->state_.room = 0;
+    // A single failed read is no reason to send records out of order.
+    if (rc <= 0 && !(was_failing && derrno_store_peek_journal_(store, &boot))) return false;
     derrno_entry_to_record_(store->entry_, &record);
     derrno_log_encode(frame, &record);
-    return 1;
+    return true;
 }
 
 static inline int derrno_store_confirm(struct derrno_store *store,
                                        const struct derrno_frame *frame) {
-    const struct derrno_store_state_ *const state = &store->state_;
-    uint32_t at;
+    struct derrno_store_state_ *const state = &store->state_;
+    uint32_t boot;
     int rc;
-    if (store->bank_cells_ == 0) return DERRNO_STORE_NOT_OPEN;
     if (frame->size == 0) return 0;
-    store->defects_ = 0;
-    do {
-        if (state->room < DERRNO_MAX_CELLS_ && (rc = derrno_store_compact_(store)) < 0) return rc;
-        at = state->head;
-        if ((rc = derrno_store_next_(store, &at, state->end)) <= 0) return rc;
-        if (store->entry_[DERRNO_ENTRY_SEQUENCE_] != frame->sequence_) return 0;
-        derrno_store_mark_(store);
-        rc = derrno_store_write_(store, state->end, state->generation, at, state->boot);
-    } while (rc == 0);
-    return rc < 0 ? rc : 0;
+    rc = state->first_end != 0 ? 1 : derrno_store_first_(store);
+    if (rc > 0 && state->first_sequence == frame->sequence_) {
+        state->head = state->first_end;
+        state->first_end = store->defects_ = 0;
+        derrno_guard_set_(DERRNO_GUARD_HEAD_, state->head);
+        for (rc = 0; rc == 0 && state->room >= DERRNO_MAX_CELLS_;) {
+            derrno_store_mark_(store);
+            rc = derrno_store_write_(store, state->end, state->generation, state->head,
+                                     state->boot);
+        }
+        return derrno_store_report_(store, rc != 0 ? rc : derrno_store_compact_(store));
+    }
+    if (store->is_failing_ && derrno_entry_from_journal_(store->entry_, &boot) &&
+        store->entry_[DERRNO_ENTRY_SEQUENCE_] == frame->sequence_) {
+        derrno_store_confirm_journal_(store);
+        derrno_guard_set_(DERRNO_GUARD_BYPASSED_, 1);
+        if (rc == 0) derrno_guard_set_(DERRNO_GUARD_HEAD_, DERRNO_GUARD_ALL_CONFIRMED_);
+    }
+    return 0;
 }
 
 #ifdef __cplusplus

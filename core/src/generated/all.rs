@@ -679,7 +679,7 @@ pub(crate) const RUNS: &[(u8, i32, i32)] = &[
     (43, -2, -2),
     (43, 0, 0),
     (45, 1, 8),
-    (45, 16, 23),
+    (45, 16, 24),
     (46, 1, 57),
 ];
 
@@ -730,7 +730,7 @@ pub(crate) const DOMAINS: [Region; 47] = [
     Region { factor: 0x115fb3ad2, mask: 255, first: 5693, unlisted: 0x8000a801 },
     Region { factor: 0x11b54cda5, mask: 31, first: 683, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 0, first: 96, unlisted: 0x8000a801 },
-    Region { factor: 0x1ef4ddf2f, mask: 15, first: 1588, unlisted: 0x8000a801 },
+    Region { factor: 0x100000000, mask: 31, first: 905, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 63, first: 232, unlisted: 0x8000a801 },
 ];
 

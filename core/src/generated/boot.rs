@@ -38,6 +38,8 @@ pub const JOURNAL_LOST: Code = Code::new(DOMAIN, 21);
 pub const WALL_CLOCK: Code = Code::new(DOMAIN, 22);
 /// `FLASH_DEFECT`: the log's flash did not retain a write and the store skipped that spot; no record was lost but the chip may be wearing out.
 pub const FLASH_DEFECT: Code = Code::new(DOMAIN, 23);
+/// `STORE_FAILED`: the log could not be saved to flash and a power loss would erase it; check the flash and its driver if this persists.
+pub const STORE_FAILED: Code = Code::new(DOMAIN, 24);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::BOOT;
@@ -47,9 +49,9 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 24] = [
+static DENSE: [u32; 25] = [
     0x0, 0x0, 0x0, 0x0, 0x0, 0x7a822, 0x7a825, 0x7a825, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x7e825, 0x7e825, 0x7e825, 0x75221, 0x7e825, 0x7a825, 0x0, 0x7a822, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x7e825, 0x7e825, 0x7e825, 0x75221, 0x7e825, 0x7a825, 0x0, 0x7a822, 0x7a822, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -57,8 +59,8 @@ const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 23] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 8, 9, 10, 11, 12, 13, 14, 15,
+static DENSE_ROWS: [u16; 24] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 8, 9, 10, 11, 12, 13, 14, 15, 16,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -72,7 +74,7 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 pub(crate) const RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 16] = [
+static META: [Meta; 17] = [
     Meta::new(1, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(2, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3, 0x0, 0, 0, 65535, 0, 0),
@@ -89,8 +91,9 @@ static META: [Meta; 16] = [
     Meta::new(21, 0x7a825, 0, 0, 65535, 131, 0),
     Meta::new(22, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(23, 0x7a822, 0, 0, 65535, 5, 0),
+    Meta::new(24, 0x7a822, 0, 0, 65535, 5, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 16] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 17] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 RESET_UNKNOWN\0\
@@ -109,9 +112,10 @@ STACK_OVERFLOW\0\
 JOURNAL_LOST\0\
 WALL_CLOCK\0\
 FLASH_DEFECT\0\
+STORE_FAILED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 17] = [
-    0, 14, 29, 39, 54, 65, 80, 95, 108, 114, 120, 129, 137, 152, 165, 176, 189,
+static NAMES_AT: [u32; 18] = [
+    0, 14, 29, 39, 54, 65, 80, 95, 108, 114, 120, 129, 137, 152, 165, 176, 189, 202,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 static TEXTS: Strings = Strings::new("", &[]);
@@ -132,18 +136,19 @@ the stack overflowed; enlarge it or look for deep recursion and large local vari
 the journal and an unknown number of events were lost; check whether an update moved it or a stray write destroyed it\0\
 the device recorded the date and time; no action is needed\0\
 the log's flash did not retain a write and the store skipped that spot; no record was lost but the chip may be wearing out\0\
+the log could not be saved to flash and a power loss would erase it; check the flash and its driver if this persists\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 17] = [
-    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 741, 823, 890, 976, 1094, 1153, 1276,
+static MESSAGES_AT: [u32; 18] = [
+    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 741, 823, 890, 976, 1094, 1153, 1276, 1393,
 ];
-static NAME_SLOTS: [Slot; 18] = [
+static NAME_SLOTS: [Slot; 19] = [
     Slot::new(39, 14, 3), Slot::new(152, 12, 13), Slot::new(80, 14, 6), Slot::new(120, 8, 10), Slot::new(0, 13, 0),
     Slot::new(114, 5, 9), Slot::new(129, 7, 11), Slot::new(95, 12, 7), Slot::new(137, 14, 12), Slot::new(14, 14, 1),
-    Slot::new(108, 5, 8), Slot::new(54, 10, 4), Slot::new(65, 14, 5), Slot::new(29, 9, 2), Slot::new(176, 12, 15),
-    Slot::new(0, 13, 0), Slot::new(0, 13, 0), Slot::new(165, 10, 14),
+    Slot::new(108, 5, 8), Slot::new(54, 10, 4), Slot::new(65, 14, 5), Slot::new(189, 12, 16), Slot::new(29, 9, 2),
+    Slot::new(176, 12, 15), Slot::new(0, 13, 0), Slot::new(165, 10, 14), Slot::new(0, 13, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
-    0, 65525, 65531, 65534, 65535, 65534, 0, 9, 0, 0, 0, 5, 0, 0, 3, 6,
+    0, 65525, 65531, 65534, 65535, 65534, 0, 9, 2, 0, 1, 5, 0, 0, 4, 6,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) const NAME_INDEX: NameIndex = NameIndex {

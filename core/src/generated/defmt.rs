@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 435, 562, 587, 629, 884, 937, 990, 1028, 1103, 1124, 1224, 1273, 1307, 1332, 1436, 1746, 1767, 1787, 1868, 1904, 2112, 2407, 2407, 2407, 2407, 2725, 2830, 2896, 2939, 2961, 2987, 3216, 3292, 3397, 3429, 3493, 3502, 3576, 3576, 3576, 3810, 3825, 3825, 3841];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 435, 562, 587, 629, 884, 937, 990, 1028, 1103, 1124, 1224, 1273, 1307, 1332, 1436, 1746, 1767, 1787, 1868, 1904, 2112, 2407, 2407, 2407, 2407, 2725, 2830, 2896, 2939, 2961, 2987, 3216, 3292, 3397, 3429, 3493, 3502, 3576, 3576, 3576, 3810, 3825, 3825, 3842];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -3854,6 +3854,7 @@ boot:20 STACK_OVERFLOW|\
 boot:21 JOURNAL_LOST|\
 boot:22 WALL_CLOCK|\
 boot:23 FLASH_DEFECT|\
+boot:24 STORE_FAILED|\
 embedded:I2cBus|\
 embedded:I2cArbitrationLoss|\
 embedded:I2cNoAcknowledgeAddress|\

@@ -18,6 +18,7 @@ pub(super) const JOURNAL_LOST: Status = Status::new(Domain::BOOT, 21);
 pub(super) const WALL_CLOCK: Status = Status::new(Domain::BOOT, 22);
 #[cfg(feature = "store")]
 pub(super) const FLASH_DEFECT: Status = Status::new(Domain::BOOT, 23);
+pub(super) const STORE_FAILED: Status = Status::new(Domain::BOOT, 24);
 
 /// The native code of the attachments that hold a crash's message.
 const MESSAGE: i32 = -1;

@@ -14,9 +14,10 @@ use embedded_storage_async::nor_flash::NorFlash as AsyncNorFlash;
 use super::args::Args;
 use super::boot;
 use super::entry::{CELL, Entry, MAX_CELLS, MIN_RECORD_CELLS, NO_HEAD};
-use super::journal::guard::ReadGuard;
+use super::journal::guard::{BYPASSED, Guard, HEAD};
 use super::logger::Journal;
 use super::record::Record;
+use crate::status::Status;
 use crate::vocabulary::Severity;
 use plan::Plan;
 
@@ -27,8 +28,12 @@ const MAX_SIZE: u32 = 1 << 20;
 /// The number of failed writes that one call steps over before it gives up.
 const MAX_DEFECTS: u8 = 8;
 
-/// An error from a [`Store`] or an [`AsyncStore`]. The operation may be retried. No record is
-/// lost, unless the store holds more distinct records than it [promises to keep](Store).
+/// The guard's head if every record in flash has been confirmed, including one whose write seemed
+/// to fail.
+const ALL_CONFIRMED: u32 = 0xffff;
+
+/// An error from a [`Store`] or an [`AsyncStore`]. After a failed save, the store remains usable,
+/// and no record is lost unless it holds more distinct records than it [promises to keep](Store).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 #[non_exhaustive]
@@ -42,8 +47,11 @@ pub enum StoreError<E> {
     /// the flash is write-protected or worn out.
     Verify,
     /// Reading the flash has reset the device again and again, even after an erase. The store does
-    /// not open until the power has been cycled.
+    /// not use the flash until the power has been cycled.
     Unreadable,
+    /// The store did not try to save, because of earlier failures. It is pausing between erases, or
+    /// must first deliver records that it could not read for a time.
+    Postponed,
 }
 
 impl<E: fmt::Debug> fmt::Display for StoreError<E> {
@@ -55,6 +63,9 @@ impl<E: fmt::Debug> fmt::Display for StoreError<E> {
             }
             StoreError::Verify => f.write_str("the flash did not retain what was written"),
             StoreError::Unreadable => f.write_str("reading the flash keeps resetting the device"),
+            StoreError::Postponed => {
+                f.write_str("saving is postponed because the flash has failed")
+            }
         }
     }
 }
@@ -75,6 +86,13 @@ struct State {
     next_sequence: u32,
     boot: u16,
     is_defect_reported: bool,
+    /// Whether these fields describe the active bank. They do not before the flash has been read,
+    /// or after a write that may have switched banks.
+    is_known: bool,
+    /// The sequence number of the first unconfirmed record and the position after it, or 0 if that
+    /// record has not been read.
+    first_sequence: u32,
+    first_end: usize,
 }
 
 impl State {
@@ -98,6 +116,9 @@ impl State {
             next_sequence: entry.next_sequence(),
             boot: entry.boot(),
             is_defect_reported: entry.is_defect_reported(),
+            is_known: true,
+            first_sequence: 0,
+            first_end: 0,
         }
     }
 }
@@ -114,6 +135,10 @@ macro_rules! store {
             bank_cells: usize,
             /// The number of writes that have failed during the current call.
             defects: u8,
+            /// Whether an operation has failed or been canceled since the last successful write.
+            is_failing: bool,
+            /// Whether `boot:STORE_FAILED` has been logged since then, and since the last erase.
+            is_failure_logged: bool,
             journal: &'a Journal<'a>,
             /// The entry that was read last, or that is about to be written.
             entry: Entry,
@@ -134,8 +159,8 @@ macro_rules! store {
             ///
             /// # Errors
             ///
-            /// Returns an error if the range is invalid, the driver fails to read it, or it is
-            /// [unreadable](StoreError::Unreadable).
+            /// The only error is [`StoreError::InvalidRange`]. If the flash cannot be read, the
+            /// store still opens, and works [without it](Store#if-the-flash-fails).
             pub $($async)? fn open(
                 flash: F,
                 range: Range<u32>,
@@ -160,90 +185,157 @@ macro_rules! store {
                     start: range.start,
                     bank_cells: (size / (2 * CELL as u32)) as usize,
                     defects: 0,
+                    is_failing: false,
+                    is_failure_logged: false,
                     journal,
                     entry: Entry::EMPTY,
                     flash,
                 };
-                if !store.guard().open(store.bank_cells) {
-                    return Err(StoreError::Unreadable);
+                store.guard().open(store.bank_cells);
+                if store.load()$(.$await)?.is_err() {
+                    store.fail();
                 }
-                store.load()$(.$await)??;
-                journal.lock(|raw| raw.continue_from(store.state.boot, store.state.next_sequence));
                 Ok(store)
             }
 
             /// Moves the journal's records to flash and returns the number of records moved. It
-            /// does not access the flash if the journal is empty, and otherwise may erase half of
+            /// does not write to the flash if the journal is empty, and otherwise may erase half of
             /// the range.
             ///
             /// # Errors
             ///
-            /// Returns an error if the flash fails. The remaining records stay in the journal.
+            /// Returns an error if some records are still only in RAM. The store has logged the
+            /// failure, and [`peek`](Self::peek) returns those records too, so keep sending.
             pub $($async)? fn save(&mut self) -> Result<usize, StoreError<F::Error>> {
-                // The limit covers every record that is currently in the journal. Without it, an
-                // error storm could prevent the call from returning.
-                let limit = self.journal.lock(|raw| raw.capacity()) + 1;
-                let mut saved = 0;
-                self.defects = 0;
-                while saved < limit && peek_into(self.journal, &mut self.entry) {
-                    if self.state.room < MAX_CELLS {
-                        self.compact()$(.$await)??;
-                        continue;
-                    }
-                    // After a reset between the next two steps, the record is already in flash.
-                    if self.entry.next_sequence() != self.state.next_sequence {
-                        let State { generation, head, end, .. } = self.state;
-                        self.seal(generation, head, self.journal.boot_count());
-                        if !self.write(end)$(.$await)?? {
-                            continue;
-                        }
-                    }
-                    self.journal.lock(|raw| raw.confirm(self.entry.sequence()));
-                    saved += 1;
+                // A canceled call has not reported its failure.
+                if self.is_failing {
+                    self.fail();
                 }
-                Ok(saved)
+                let outcome = self.try_save()$(.$await)?;
+                if outcome.is_err() {
+                    self.fail();
+                }
+                outcome
             }
 
             /// Returns the oldest stored record without removing it, or `None` if there is none.
             /// The record does not change until you [`confirm`](Self::confirm) it.
             ///
-            /// # Errors
-            ///
-            /// Returns an error if the driver fails to read.
-            pub $($async)? fn peek(&mut self) -> Result<Option<Record>, StoreError<F::Error>> {
-                let at = self.read_first()$(.$await)??;
-                Ok((at < self.state.end).then(|| self.entry.to_record()))
+            /// While the store [cannot save](Store#if-the-flash-fails), the records in the journal
+            /// follow the stored ones.
+            pub $($async)? fn peek(&mut self) -> Option<Record> {
+                let was_failing = self.is_failing;
+                match self.find_first()$(.$await)? {
+                    Ok(true) => return Some(self.entry.to_record()),
+                    Ok(false) if !was_failing => return None,
+                    Ok(false) => {}
+                    // No record may be saved behind one that cannot be read.
+                    Err(_) => self.state.room = 0,
+                }
+                self.fail();
+                // A single failed read is no reason to send records out of order.
+                (was_failing && self.peek_journal()).then(|| self.entry.to_record())
             }
 
             /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does
             /// nothing if the record was already removed. Like [`save`](Self::save), it may erase
             /// half of the range.
             ///
-            /// # Errors
-            ///
-            /// Returns an error if the flash fails. The record may then be returned again.
-            pub $($async)? fn confirm(
-                &mut self,
-                record: &Record,
-            ) -> Result<(), StoreError<F::Error>> {
-                self.defects = 0;
-                loop {
-                    if self.state.room < MAX_CELLS {
-                        self.compact()$(.$await)??;
+            /// If the flash fails, the record is removed nevertheless, but a power loss can bring
+            /// it back.
+            pub $($async)? fn confirm(&mut self, record: &Record) {
+                let found = match self.state.first_end {
+                    0 => self.find_first()$(.$await)?.ok(),
+                    _ => Some(true),
+                };
+                if found == Some(true) && self.state.first_sequence == record.sequence {
+                    self.state.head = core::mem::take(&mut self.state.first_end);
+                    self.guard().set(HEAD, self.state.head as u32);
+                    if self.write_head()$(.$await)?.is_err() {
+                        self.fail();
                     }
-                    let at = self.read_first()$(.$await)??;
-                    if at >= self.state.end || self.entry.sequence() != record.sequence {
-                        return Ok(());
-                    }
-                    self.mark(self.state.generation, at + self.entry.cells());
-                    if self.write(self.state.end)$(.$await)?? {
-                        return Ok(());
+                } else if self.is_failing && self.confirm_journal(record.sequence) {
+                    self.guard().set(BYPASSED, 1);
+                    if found == Some(false) {
+                        self.guard().set(HEAD, ALL_CONFIRMED);
                     }
                 }
             }
 
-            fn guard(&self) -> ReadGuard<'a> {
-                self.journal.raw.read_guard()
+            $($async)? fn try_save(&mut self) -> Result<usize, StoreError<F::Error>> {
+                // The journal can continue the store's numbering only until it is first read.
+                if !self.state.is_known {
+                    self.load()$(.$await)??;
+                }
+                // The limit covers every record that is currently in the journal. Without it, an
+                // error storm could prevent the call from returning.
+                let limit = self.journal.lock(|raw| raw.capacity()) + 1;
+                let mut saved = 0;
+                self.defects = 0;
+                while saved < limit && self.peek_journal() {
+                    if self.state.room < MAX_CELLS {
+                        self.compact()$(.$await)??;
+                    } else if self.guard().get(BYPASSED) != 0 {
+                        // A compaction numbers the records consecutively, so none may be saved
+                        // behind the gap that those sent from the journal have left.
+                        if self.find_first()$(.$await)?? {
+                            return Err(StoreError::Postponed);
+                        }
+                        self.guard().set(BYPASSED, 0);
+                    } else {
+                        let State { generation, head, end, .. } = self.state;
+                        self.seal(generation, head, self.journal.boot_count());
+                        if self.write(end)$(.$await)?? {
+                            self.confirm_journal(self.entry.sequence());
+                            saved += 1;
+                        }
+                    }
+                }
+                Ok(saved)
+            }
+
+            /// Records the head in flash.
+            $($async)? fn write_head(&mut self) -> Result<(), StoreError<F::Error>> {
+                self.defects = 0;
+                while self.state.room >= MAX_CELLS {
+                    self.mark(self.state.generation, self.state.head);
+                    if self.write(self.state.end)$(.$await)?? {
+                        return Ok(());
+                    }
+                }
+                self.compact()$(.$await)?
+            }
+
+            /// Copies the journal's next unsaved record to `entry`. Returns `false` if there is none.
+            #[inline(never)]
+            fn peek_journal(&mut self) -> bool {
+                while peek_into(self.journal, &mut self.entry) {
+                    // A reset or an error after the write leaves a saved record in the journal.
+                    let is_saved = self.entry.next_sequence() == self.state.next_sequence;
+                    if !is_saved || self.guard().get(BYPASSED) != 0 {
+                        return true;
+                    }
+                    self.confirm_journal(self.entry.sequence());
+                }
+                false
+            }
+
+            #[inline(never)]
+            fn confirm_journal(&self, sequence: u32) -> bool {
+                self.journal.lock(|raw| raw.confirm(sequence))
+            }
+
+            /// Makes `peek` fall back to the journal, and reports that.
+            #[inline(never)]
+            fn fail(&mut self) {
+                self.is_failing = true;
+                if !core::mem::replace(&mut self.is_failure_logged, true) {
+                    log(self.journal, boot::STORE_FAILED);
+                }
+            }
+
+            fn guard(&self) -> Guard<'a> {
+                self.journal.raw.guard()
             }
 
             #[inline(never)]
@@ -289,11 +381,26 @@ macro_rules! store {
                 Ok(at)
             }
 
+            /// Reads the first unconfirmed record, and returns whether there is one.
+            $($async)? fn find_first(&mut self) -> Result<bool, StoreError<F::Error>> {
+                if !self.state.is_known {
+                    self.load()$(.$await)??;
+                }
+                let at = self.read_first()$(.$await)??;
+                let is_found = at < self.state.end;
+                self.state.first_sequence = self.entry.sequence();
+                self.state.first_end = if is_found { at + self.entry.cells() } else { 0 };
+                Ok(is_found)
+            }
+
             /// Writes the entry and reads it back. Returns `false` if the cells are defective, in
             /// which case the caller tries again after them.
             $($async)? fn write(&mut self, at: usize) -> Result<bool, StoreError<F::Error>> {
                 // If this call fails or is canceled, the next write starts with a compaction.
                 let room = core::mem::take(&mut self.state.room);
+                self.is_failing = true;
+                // `ALL_CONFIRMED` must not cover this entry.
+                self.guard().set(HEAD, self.state.head as u32);
                 let (offset, check, cells) = (self.offset(at), self.entry.check(), self.entry.cells());
                 // Some drivers report a defective cell as an error, and some do not notice it.
                 let outcome = self.flash.write(offset, self.entry.bytes())$(.$await)?;
@@ -307,9 +414,20 @@ macro_rules! store {
                     return Err(StoreError::Verify);
                 }
                 if self.entry.head() != NO_HEAD {
-                    self.state = State::of(&self.entry, at + cells, self.bank_cells);
+                    self.adopt(at + cells);
                 }
                 Ok(true)
+            }
+
+            /// Takes the state from the entry that has just been written.
+            #[inline(never)]
+            fn adopt(&mut self, end: usize) {
+                self.state = State::of(&self.entry, end, self.bank_cells);
+                (self.is_failing, self.is_failure_logged) = (false, false);
+                // A bank that gets this full was worth its erase. A compaction alone fills less.
+                if self.state.room < self.bank_cells / 4 {
+                    self.guard().end_backoff();
+                }
             }
 
             #[inline(never)]
@@ -320,12 +438,15 @@ macro_rules! store {
                     (self.state.end, self.state.room) = (self.state.end + cells, left);
                 }
                 if !self.state.is_defect_reported {
-                    self.journal.log(boot::FLASH_DEFECT, Severity::ERROR, 0, Args::new([]));
+                    log(self.journal, boot::FLASH_DEFECT);
                 }
             }
 
             /// Reads the state from the newest entry.
             $($async)? fn load(&mut self) -> Result<(), StoreError<F::Error>> {
+                if !self.guard().allows_any() {
+                    return Err(StoreError::Unreadable);
+                }
                 let (mut state, mut at) = (State::default(), 0);
                 while at < 2 * self.bank_cells {
                     let cells = self.read(at)$(.$await)??;
@@ -338,17 +459,37 @@ macro_rules! store {
                     }
                     at += cells.max(1);
                 }
+                self.resume(&state);
+                Ok(())
+            }
+
+            /// Combines the state in flash with what the guard knows.
+            #[inline(never)]
+            fn resume(&mut self, loaded: &State) {
+                let (guard, state) = (self.guard(), &mut self.state);
+                state.copy_from(loaded);
+                state.is_known = true;
                 // A compaction leaves a bank with unreadable cells, or erases it.
-                if !self.guard().allows_all() {
+                if !guard.allows_all() {
                     state.room = 0;
                 }
-                self.state.copy_from(&state);
-                Ok(())
+                let head = guard.get(HEAD);
+                if head == ALL_CONFIRMED {
+                    state.head = state.end;
+                } else if (state.head..=state.end).contains(&(head as usize)) {
+                    state.head = head as usize;
+                }
+                self.journal.lock(|raw| raw.continue_from(state.boot, state.next_sequence));
             }
 
             /// Moves the unconfirmed records to the other bank, merging the repeats.
             $($async)? fn compact(&mut self) -> Result<(), StoreError<F::Error>> {
-                // A write that reported a failure may have succeeded, and switched banks.
+                if !self.guard().may_erase() {
+                    return Err(StoreError::Postponed);
+                }
+                // Each attempt is reported, in case the journal has dropped the earlier report.
+                (self.is_failing, self.is_failure_logged) = (true, false);
+                // A write that reported a failure may have succeeded.
                 self.load()$(.$await)??;
                 self.state.room = 0;
                 let is_in_first = (1..=self.bank_cells).contains(&self.state.end);
@@ -386,6 +527,7 @@ macro_rules! store {
                         self.seal(generation, NO_HEAD, self.state.boot);
                     } else {
                         self.mark(generation, bank);
+                        self.state.is_known = false;
                     }
                     let at = end;
                     end += self.entry.cells();
@@ -425,12 +567,12 @@ store! {
     /// # fn run<F: NorFlash>(flash: F) -> Result<(), StoreError<F::Error>> {
     /// let mut store = Store::open(flash, 0x3_0000..0x3_4000, &JOURNAL)?;
     /// // At startup, and then every few minutes:
-    /// store.save()?;
-    /// while let Some(record) = store.peek()? {
+    /// store.save().ok(); // a failure is logged, and the loop below still sends everything
+    /// while let Some(record) = store.peek() {
     ///     if send(&record.to_frame()).is_err() {
     ///         break;
     ///     }
-    ///     store.confirm(&record)?;
+    ///     store.confirm(&record);
     /// }
     /// # Ok(()) }
     /// # fn main() {}
@@ -447,13 +589,21 @@ store! {
     /// that fatal records can claim only half of the space. A date is kept for as long as a record
     /// of its boot is.
     ///
+    /// No byte is written twice between erases. The interval between calls to [`save`](Self::save)
+    /// determines both the wear and how many events a power failure can lose. The firmware guide
+    /// has measurements.
+    ///
+    /// # If the flash fails
+    ///
     /// The store steps over cells that do not retain a write, and logs `boot:FLASH_DEFECT` the first
     /// time. If reading a cell resets the device twice in a row, as a torn word can on flash with
     /// error-correcting codes, the store ignores the rest of that half until it has erased it.
     ///
-    /// No byte is written twice between erases. The interval between calls to [`save`](Self::save)
-    /// determines both the wear and how many events a power failure can lose. The firmware guide
-    /// has measurements.
+    /// If it cannot save at all, for example because an erase fails, it logs `boot:STORE_FAILED`,
+    /// and [`peek`](Self::peek) returns the journal's records too. They still survive a reset, but
+    /// not a power loss. Of the calls that need an erase, only the 1st, 2nd, 4th, 8th and so on try
+    /// it, at most 65,536 calls apart, until the erased half has been put to use. That count also
+    /// survives a reset.
     Store, NorFlash, read_cell
 }
 
@@ -463,6 +613,11 @@ store! {
     /// A future may be canceled at any point, which counts as a failed write, provided that the
     /// driver finishes or aborts the canceled operation before it starts another.
     AsyncStore, AsyncNorFlash, read_cell_async, async, await
+}
+
+#[inline(never)]
+fn log(journal: &Journal<'_>, code: Status) {
+    journal.log(code, Severity::ERROR, 0, Args::new([]));
 }
 
 /// Copies the journal's next record to `entry`. Returns `false` if there is none.
@@ -480,7 +635,7 @@ fn read_cell<F: NorFlash>(
     flash: &mut F,
     offset: u32,
     buffer: &mut [u8],
-    guard: ReadGuard<'_>,
+    guard: Guard<'_>,
     cell: usize,
 ) -> Result<(), F::Error> {
     guard.watch(cell, || flash.read(offset, buffer))
@@ -492,7 +647,7 @@ async fn read_cell_async<F: AsyncNorFlash>(
     flash: &mut F,
     offset: u32,
     buffer: &mut [u8],
-    guard: ReadGuard<'_>,
+    guard: Guard<'_>,
     cell: usize,
 ) -> Result<(), F::Error> {
     let mut read = pin!(flash.read(offset, buffer));

@@ -1,5 +1,6 @@
 //! Detects gaps, duplicates and restarts on the receiving side.
 
+use super::boot;
 use super::record::Record;
 
 /// The number of records, and of gaps, that a tracker remembers.
@@ -32,6 +33,9 @@ pub struct Tracker {
     seen: [Option<u32>; WINDOW],
     /// The first sequence number and the length of the latest gaps, newest first.
     gaps: [(u32, u32); WINDOW],
+    /// Whether the device has reported `boot:STORE_FAILED`. After a power loss, it then resumes
+    /// its numbering at the last record that it saved, and not at 0.
+    has_store_failed: bool,
 }
 
 /// How a record relates to those before it.
@@ -56,7 +60,8 @@ pub enum Arrival {
     /// The sequence numbers restarted, usually because the device lost power. Any records in the
     /// journal at that time are lost.
     Restart {
-        /// The number of events that are missing since the restart.
+        /// The number of events that are missing since the restart. It is 0 once the device has
+        /// reported `boot:STORE_FAILED`, because its numbering can then restart anywhere.
         missing: u32,
     },
 }
@@ -69,6 +74,7 @@ impl Tracker {
             range: None,
             seen: [None; WINDOW],
             gaps: [(0, 0); WINDOW],
+            has_store_failed: false,
         }
     }
 
@@ -77,6 +83,7 @@ impl Tracker {
         if !record.is_numbered() {
             return Arrival::InOrder;
         }
+        self.has_store_failed |= record.status == boot::STORE_FAILED;
         let mut hash = FNV_BASIS;
         record.for_each_field(|field| hash = (hash ^ field).wrapping_mul(FNV_PRIME));
         let (sequence, next) = (record.sequence, record.next_sequence());
@@ -102,10 +109,12 @@ impl Tracker {
             push(&mut self.gaps, (expected, ahead));
             (Arrival::Gap { missing: ahead }, (first, next))
         } else {
-            *self = Tracker::new();
+            let start = if self.has_store_failed { sequence } else { 0 };
+            let missing = sequence - start;
+            (self.seen, self.gaps) = ([None; WINDOW], [(0, 0); WINDOW]);
             // The first records after the restart may still arrive.
-            push(&mut self.gaps, (0, sequence));
-            (Arrival::Restart { missing: sequence }, (0, next))
+            push(&mut self.gaps, (start, missing));
+            (Arrival::Restart { missing }, (start, next))
         };
         self.range = Some(range);
         push(&mut self.seen, Some(hash));

@@ -76,12 +76,12 @@ async fn main(spawner: embassy_executor::Spawner) {
     spawner.spawn(control(i2c).unwrap());
     loop {
         Timer::after_secs(1).await;
-        store.save().await.ok(); // if this fails, the records stay in RAM
-        while let Ok(Some(record)) = store.peek().await {
-            let is_sent = modem.write_all(&record.to_frame()).log_err().is_ok();
-            if !is_sent || store.confirm(&record).await.is_err() {
+        store.save().await.ok(); // if this fails, the records are sent from RAM
+        while let Some(record) = store.peek().await {
+            if modem.write_all(&record.to_frame()).log_err().is_err() {
                 break;
             }
+            store.confirm(&record).await;
         }
     }
 }

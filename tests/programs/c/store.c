@@ -10,8 +10,10 @@ const size_t derrno_log_slots_ = SLOTS;
 uint32_t derrno_log_lock_(void) { return 0; }
 void derrno_log_unlock_(uint32_t state) { (void)state; }
 
+static uint32_t (*now)(void);
+
 void derrno_log_at_(struct derrno_status code, const uint32_t *args, uint32_t site) {
-    const struct derrno_event_ event = {code, DERRNO_SEVERITY_ERROR, site, 0, 0, 0, args};
+    const struct derrno_event_ event = {code, DERRNO_SEVERITY_ERROR, site, now(), 0, 0, args};
     derrno_journal_log(derrno_journal, SLOTS, &event);
 }
 
@@ -28,7 +30,8 @@ static int read_or_reset(void *context, uint32_t offset, void *bytes, size_t siz
     return rc;
 }
 
-int store_open(const struct derrno_flash *chip) {
+int store_open(const struct derrno_flash *chip, uint32_t (*clock)(void)) {
+    now = clock;
     flash = driver = *chip;
     flash.read = read_or_reset;
     memset(&store, 0xa5, sizeof store);
@@ -41,13 +44,13 @@ int store_save(void) {
     return derrno_store_save(&store);
 }
 
-// Returns the size of the frame, or an error.
+// Returns the size of the frame, or FAULT.
 int store_peek(uint8_t *bytes) {
     struct derrno_frame frame;
     if (setjmp(reset) != 0) return FAULT;
-    const int rc = derrno_store_peek(&store, &frame);
+    const bool found = derrno_store_peek(&store, &frame);
     memcpy(bytes, frame.bytes, frame.size);
-    return rc == 1 ? (int)frame.size : rc;
+    return found ? (int)frame.size : 0;
 }
 
 int store_confirm(uint32_t sequence) {

@@ -317,6 +317,7 @@ fn the_logger_agrees_with_the_table_of_the_boot_domain() {
     for (code, severity) in [
         (boot::JOURNAL_LOST, Severity::ERROR),
         (boot::FLASH_DEFECT, Severity::ERROR),
+        (boot::STORE_FAILED, Severity::ERROR),
         (boot::WALL_CLOCK, Severity::INFO),
     ] {
         assert_eq!(boot::classify(code.native()).severity(), severity);

@@ -1,4 +1,4 @@
-//! Remembers, across resets, which part of a store faults when it is read.
+//! What a store remembers about failing flash across resets.
 
 use super::RawJournal;
 use super::memory::Word;
@@ -10,20 +10,32 @@ const TAG: u32 = 0xecc0_5afe;
 /// cure cannot cause a boot loop either.
 const MAX_FAULTS: u32 = 8;
 
-/// The width of each bank's field in `limits`.
-const LIMIT_BITS: u32 = 16;
-const LIMIT_MASK: u32 = (1 << LIMIT_BITS) - 1;
-
-// The words of the guard.
+// The words of the guard. The three between these two hold the fields.
 /// The cell that is being read, XORed with `TAG`.
 const READING: usize = 0;
-/// The value of `READING` at the last reset, until that cell has been read.
-const SUSPECT: usize = 1;
-/// For each bank, the number of cells at its end that must not be read.
-const LIMITS: usize = 2;
-const FAULTS: usize = 3;
 const CHECK: usize = 4;
 
+/// The position of a field's first bit in the guard, and its width.
+#[derive(Clone, Copy)]
+pub(in crate::log) struct Field(u8, u8);
+
+/// For each bank, the number of cells at its end that must not be read.
+const FIRST_LIMIT: Field = Field(32, 16);
+const SECOND_LIMIT: Field = Field(48, 16);
+/// One more than the cell whose read the last reset interrupted, until that cell has been read.
+const SUSPECT: Field = Field(64, 16);
+/// The store's head, which is ahead of the one in flash if a confirmation could not be written.
+pub(in crate::log) const HEAD: Field = Field(80, 16);
+/// The number of erases to refuse before the next one is allowed.
+const WAIT: Field = Field(96, 16);
+/// The pause after that erase is `2^LEVEL - 1`.
+const LEVEL: Field = Field(112, 5);
+const FAULTS: Field = Field(120, 4);
+/// Set if a record has been confirmed in the journal since the store last saved one.
+pub(in crate::log) const BYPASSED: Field = Field(124, 1);
+
+/// The state of a store that cannot be kept in flash, because it describes how the flash fails.
+///
 /// On flash with ECC, reading a torn word raises an exception, after which the device resets and
 /// reads the word again. A torn word is the end of what its bank has to say, so the rest of that
 /// bank is skipped until it has been erased.
@@ -31,46 +43,46 @@ const CHECK: usize = 4;
 /// The words are in the journal's memory, which survives the reset. Only the store uses them, so
 /// they need no lock.
 #[derive(Clone, Copy)]
-pub(in crate::log) struct ReadGuard<'a>(&'a [Word; CHECK + 1]);
+pub(in crate::log) struct Guard<'a>(&'a [Word; CHECK + 1]);
 
 impl<'a> RawJournal<'a> {
-    pub(in crate::log) fn read_guard(&self) -> ReadGuard<'a> {
-        ReadGuard(&self.header.guard)
+    pub(in crate::log) fn guard(&self) -> Guard<'a> {
+        Guard(&self.header.guard)
     }
 }
 
-impl ReadGuard<'_> {
-    /// Checks whether the last reset interrupted a read. Returns `false` if too many have faulted.
+impl Guard<'_> {
+    /// Checks whether the last reset interrupted a read.
     #[inline]
-    pub(in crate::log) fn open(self, bank_cells: usize) -> bool {
-        let reading = self.0[READING].get();
+    pub(in crate::log) fn open(self, bank_cells: usize) {
+        let cell = self.0[READING].get() ^ TAG;
         self.0[READING].set(0);
-        let (limits, faults) = self.state();
-        let cell = (reading ^ TAG) as usize;
         // The idle value, 0, decodes to a cell far outside any store.
-        if cell < 2 * bank_cells {
+        if (cell as usize) < 2 * bank_cells {
             // One interruption can be a coincidence.
-            if reading == self.0[SUSPECT].get() {
-                let (shift, rest) = locate(cell, bank_cells);
-                self.set_state(
-                    limits & !(LIMIT_MASK << shift) | rest << shift,
-                    faults.wrapping_add(1),
-                );
+            if self.get(SUSPECT) == cell + 1 {
+                let (limit, rest) = locate(cell as usize, bank_cells);
+                self.set(limit, rest);
+                self.set(FAULTS, self.get(FAULTS) + 1);
             }
-            self.0[SUSPECT].set(reading);
+            self.set(SUSPECT, cell + 1);
         }
-        self.state().1 < MAX_FAULTS
+    }
+
+    /// Returns `false` if so many reads have faulted that the flash must be left alone.
+    pub(in crate::log) fn allows_any(self) -> bool {
+        self.get(FAULTS) < MAX_FAULTS
     }
 
     /// Returns whether a cell is in the store and may be read.
     #[inline(never)]
     pub(in crate::log) fn allows(self, cell: usize, bank_cells: usize) -> bool {
-        let (shift, rest) = locate(cell, bank_cells);
-        rest > self.state().0 >> shift & LIMIT_MASK
+        let (limit, rest) = locate(cell, bank_cells);
+        rest > self.get(limit)
     }
 
     pub(in crate::log) fn allows_all(self) -> bool {
-        self.state().0 == 0
+        self.get(FIRST_LIMIT) | self.get(SECOND_LIMIT) == 0
     }
 
     /// Runs `read`, which reads a cell or polls such a read.
@@ -85,47 +97,72 @@ impl ReadGuard<'_> {
     }
 
     /// Clears a cell of suspicion, because it has been read.
-    #[inline(always)]
     pub(in crate::log) fn was_read(self, cell: usize) {
-        if self.0[SUSPECT].get() == cell as u32 ^ TAG {
-            self.0[SUSPECT].set(0);
+        if self.get(SUSPECT) == cell as u32 + 1 {
+            self.set(SUSPECT, 0);
         }
     }
 
     /// Allows the whole bank that starts at a cell to be read again.
-    #[inline]
     pub(in crate::log) fn erased(self, bank: usize) {
-        let (limits, faults) = self.state();
-        let kept = if bank == 0 { !LIMIT_MASK } else { LIMIT_MASK };
-        self.set_state(limits & kept, faults);
+        self.set(if bank == 0 { FIRST_LIMIT } else { SECOND_LIMIT }, 0);
     }
 
-    #[inline(never)]
-    fn state(self) -> (u32, u32) {
-        let (limits, faults) = (self.0[LIMITS].get(), self.0[FAULTS].get());
-        if self.0[CHECK].get() == limits ^ faults ^ TAG {
-            (limits, faults)
+    /// Counts a request to erase a bank. Only the 1st, 2nd, 4th, 8th and so on are allowed, and
+    /// eventually every 65,536th.
+    #[inline]
+    pub(in crate::log) fn may_erase(self) -> bool {
+        let (wait, level) = (self.get(WAIT), self.get(LEVEL));
+        if wait == 0 {
+            self.set(WAIT, (1 << level) - 1);
+            self.set(LEVEL, level + u32::from(level < WAIT.1.into()));
         } else {
-            (0, 0)
+            self.set(WAIT, wait - 1);
+        }
+        wait == 0
+    }
+
+    /// Restarts the count of [`may_erase`](Self::may_erase).
+    pub(in crate::log) fn end_backoff(self) {
+        self.set(WAIT, 0);
+        self.set(LEVEL, 0);
+    }
+
+    /// Returns a field. All of them are 0 after a power loss.
+    #[inline(never)]
+    pub(in crate::log) fn get(self, Field(start, width): Field) -> u32 {
+        let [_, fields @ .., check] = self.0;
+        if check.get() != self.checksum() {
+            fields.iter().for_each(|word| word.set(0));
+            check.set(TAG);
+        }
+        let word = self.0.get(usize::from(start / 32)).map_or(0, Word::get);
+        word >> (start % 32) & ((1 << width) - 1)
+    }
+
+    /// Sets a field to a value that fits in it.
+    #[inline(never)]
+    pub(in crate::log) fn set(self, field: Field, value: u32) {
+        let change = (self.get(field) ^ value) << (field.0 % 32);
+        if let Some(word) = self.0.get(usize::from(field.0 / 32)) {
+            word.set(word.get() ^ change);
+            self.0[CHECK].set(self.0[CHECK].get() ^ change);
         }
     }
 
-    #[inline(never)]
-    fn set_state(self, limits: u32, faults: u32) {
-        self.0[LIMITS].set(limits);
-        self.0[FAULTS].set(faults);
-        self.0[CHECK].set(limits ^ faults ^ TAG);
+    fn checksum(self) -> u32 {
+        let [_, a, b, c, _] = self.0;
+        a.get() ^ b.get() ^ c.get() ^ TAG
     }
 }
 
-/// Returns the position of a cell's bank in `limits`, and the number of cells from it to the end of
-/// that bank.
-#[inline(always)]
-fn locate(cell: usize, bank_cells: usize) -> (u32, u32) {
+/// Returns the limit of a cell's bank, and the number of cells from it to the end of that bank.
+#[inline]
+fn locate(cell: usize, bank_cells: usize) -> (Field, u32) {
     if cell < bank_cells {
-        (0, (bank_cells - cell) as u32)
+        (FIRST_LIMIT, (bank_cells - cell) as u32)
     } else {
-        (LIMIT_BITS, (2 * bank_cells).saturating_sub(cell) as u32)
+        (SECOND_LIMIT, (2 * bank_cells).saturating_sub(cell) as u32)
     }
 }
 
@@ -136,12 +173,13 @@ mod tests {
 
     const BANK_CELLS: usize = 16;
 
-    /// Simulates a reset during the read of a cell. Returns whether the store opens afterwards.
-    fn interrupt(guard: ReadGuard<'_>, cell: usize) -> bool {
-        guard.watch(cell, || guard.open(BANK_CELLS))
+    /// Simulates a reset during the read of a cell. Returns whether the flash may still be read.
+    fn interrupt(guard: Guard<'_>, cell: usize) -> bool {
+        guard.watch(cell, || guard.open(BANK_CELLS));
+        guard.allows_any()
     }
 
-    fn fault(guard: ReadGuard<'_>, cell: usize) -> bool {
+    fn fault(guard: Guard<'_>, cell: usize) -> bool {
         interrupt(guard, cell) && interrupt(guard, cell)
     }
 
@@ -149,7 +187,7 @@ mod tests {
     fn a_fault_closes_exactly_the_rest_of_its_bank() {
         for bank in [0, BANK_CELLS] {
             let (memory, end) = (Memory::<1>::new(), bank + BANK_CELLS);
-            let guard = memory.raw().read_guard();
+            let guard = memory.raw().guard();
             // A cell outside the store is not a fault.
             assert!(fault(guard, 2 * BANK_CELLS));
             for faults in 1..=MAX_FAULTS {
@@ -163,9 +201,22 @@ mod tests {
     }
 
     #[test]
+    fn the_pause_between_erases_doubles_up_to_a_limit() {
+        let memory = Memory::<1>::new();
+        let guard = memory.raw().guard();
+        for _ in 0..2 {
+            for request in 1..=4_u32 << 16 {
+                let is_allowed = request.is_power_of_two() || request % (1 << 16) == 0;
+                assert_eq!(guard.may_erase(), is_allowed, "{request}");
+            }
+            guard.end_backoff();
+        }
+    }
+
+    #[test]
     fn a_cell_that_was_read_between_two_resets_is_not_torn() {
         let memory = Memory::<1>::new();
-        let guard = memory.raw().read_guard();
+        let guard = memory.raw().guard();
         for cell in 0..2 * BANK_CELLS {
             interrupt(guard, cell);
             guard.was_read(cell);

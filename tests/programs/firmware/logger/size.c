@@ -27,7 +27,7 @@ int main(void) {
     struct derrno_store store;
     derrno_store_open(&store, &flash);
     derrno_store_save(&store);
-    while (derrno_store_peek(&store, &frame) > 0) derrno_store_confirm(&store, &frame);
+    while (derrno_store_peek(&store, &frame)) derrno_store_confirm(&store, &frame);
 #endif
     return 0;
 }

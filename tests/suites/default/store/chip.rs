@@ -47,7 +47,33 @@ pub(super) struct Stuck {
     pub(super) is_noticed: bool,
 }
 
+/// An operation that reports an error while the device keeps running.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Outage {
+    pub(super) operation: Operation,
+    pub(super) frequency: Frequency,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Operation {
+    Read,
+    Write { has_effect: bool },
+    Erase { has_effect: bool },
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Frequency {
+    OnceAfter(usize),
+    OneIn(u32),
+    /// Whenever the operation includes this offset.
+    At(usize),
+    Always,
+}
+
 pub(super) struct Chip {
+    pub(super) outage: Option<Outage>,
+    /// The number of times that `cut` or `good_reads` has made an operation fail.
+    pub(super) failures: usize,
     pub(super) stuck: Option<Stuck>,
     /// The number of writes that the stuck bit has spoiled.
     pub(super) spoiled: usize,
@@ -78,6 +104,8 @@ pub(super) struct Chip {
 impl Chip {
     pub(super) fn new(size: usize) -> Chip {
         Chip {
+            outage: None,
+            failures: 0,
             stuck: None,
             spoiled: 0,
             is_protected: false,
@@ -114,6 +142,10 @@ impl Chip {
         }
         self.good_reads = self.good_reads.wrapping_sub(1);
         if self.good_reads == usize::MAX {
+            self.failures += 1;
+            return FAILED;
+        }
+        if self.fails(Operation::Read, at, bytes.len()) {
             return FAILED;
         }
         bytes.copy_from_slice(&self.bytes[at..][..bytes.len()]);
@@ -130,6 +162,9 @@ impl Chip {
             !self.is_writable[units.clone()].contains(&false),
             "{at} is not erased"
         );
+        if self.fails(Operation::Write { has_effect: false }, at, bytes.len()) {
+            return FAILED;
+        }
         let outcome = self.change(at, bytes);
         let is_untouched = self.bytes[at..][..bytes.len()]
             .iter()
@@ -142,16 +177,37 @@ impl Chip {
                 return FAILED;
             }
         }
+        if self.fails(Operation::Write { has_effect: true }, at, bytes.len()) {
+            return FAILED;
+        }
         if self.is_silent { Ok(()) } else { outcome }
     }
 
     pub(super) fn erase(&mut self, at: usize) -> Outcome {
         assert!(at.is_multiple_of(PAGE));
         self.erases[at / PAGE] += 1;
-        let outcome = self.change(at, &[self.erased_value; PAGE]);
+        if self.fails(Operation::Erase { has_effect: false }, at, PAGE) {
+            return FAILED;
+        }
+        let mut outcome = self.change(at, &[self.erased_value; PAGE]);
+        if self.fails(Operation::Erase { has_effect: true }, at, PAGE) {
+            outcome = FAILED;
+        }
         self.is_writable[at / UNIT..][..PAGE / UNIT].fill(outcome.is_ok());
         self.stick();
         outcome
+    }
+
+    fn fails(&mut self, operation: Operation, at: usize, len: usize) -> bool {
+        let Some(outage) = self.outage.as_mut().filter(|it| it.operation == operation) else {
+            return false;
+        };
+        match &mut outage.frequency {
+            Frequency::OnceAfter(left) => std::mem::replace(left, left.wrapping_sub(1)) == 0,
+            Frequency::OneIn(n) => self.random.below(*n) == 0,
+            Frequency::At(offset) => (at..at + len).contains(offset),
+            Frequency::Always => true,
+        }
     }
 
     /// Restores the stuck bit, and returns whether it had changed.
@@ -171,6 +227,7 @@ impl Chip {
             self.is_torn[at / UNIT..][..new.len() / UNIT].fill(false);
             return Ok(());
         };
+        self.failures += 1;
         let before = old.to_vec();
         let last = (0..new.len()).rfind(|i| old[*i] != new[*i]);
         for (i, byte) in old.iter_mut().enumerate() {
@@ -258,22 +315,19 @@ impl asynch::NorFlash for Driver<'_> {
     const ERASE_SIZE: usize = PAGE;
 
     async fn erase(&mut self, from: u32, to: u32) -> Outcome {
-        hang_on_failure(NorFlash::erase(self, from, to)).await
+        let failures = self.0.borrow().failures;
+        let outcome = NorFlash::erase(self, from, to);
+        if self.0.borrow().failures != failures {
+            return std::future::pending().await;
+        }
+        outcome
     }
 
     async fn write(&mut self, offset: u32, bytes: &[u8]) -> Outcome {
         let outcome = NorFlash::write(self, offset, bytes);
         if std::mem::take(&mut self.0.borrow_mut().is_off) {
-            return hang_on_failure(outcome).await;
+            return std::future::pending().await;
         }
-        outcome
-    }
-}
-
-async fn hang_on_failure(outcome: Outcome) -> Outcome {
-    if outcome.is_err() {
-        std::future::pending().await
-    } else {
         outcome
     }
 }

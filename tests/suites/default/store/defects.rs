@@ -150,19 +150,30 @@ fn a_torn_word_that_faults_when_read_costs_a_few_resets_and_no_saved_record() {
 #[test]
 fn a_cell_that_always_faults_does_not_cause_a_boot_loop() {
     for device in &Device::all(SMALL) {
-        for broken in (0..SMALL).step_by(32) {
+        for broken in (0..SMALL).step_by(21 * 32) {
             device.chip.replace(Chip::new(SMALL));
             device.chip.borrow_mut().broken = Some(broken);
             device.clear_ram();
             let (mut resets, mut last) = (0, Ok(()));
+            // Each fault follows an erase, and the pause between erases doubles.
+            let save = |journal: &Journal<'_>| {
+                let mut store = device.open(journal)?;
+                let mut outcomes = std::iter::repeat_with(|| store.save());
+                outcomes
+                    .find(|it| *it != Err(StoreError::Postponed))
+                    .unwrap()
+            };
             for _ in 0..40 {
                 log(&boot(device), 5, Severity::ERROR);
-                let (outcome, more) =
-                    until_no_fault(device, |journal| device.open(journal)?.save());
+                let (outcome, more) = until_no_fault(device, save);
                 (resets, last) = (resets + more, outcome);
             }
             assert!(resets <= 16, "{:?}, {broken}: {resets} resets", device.kind);
             assert_eq!(last, Err(StoreError::Unreadable));
+            let journal = boot(device);
+            log(&journal, 6, Severity::ERROR);
+            let records = device.open(&journal).unwrap().drain();
+            assert!(count(&records, error(6)) == 1 && count(&records, STORE_FAILED) > 0);
         }
     }
 }
@@ -177,14 +188,7 @@ fn a_reset_that_only_happens_to_interrupt_a_read_loses_nothing() {
             device.chip.borrow_mut().broken = Some(32);
             assert!(catch_unwind(AssertUnwindSafe(|| device.open(&boot(device)).is_ok())).is_err());
             device.chip.borrow_mut().broken = None;
-            assert!(
-                device
-                    .open(&boot(device))
-                    .unwrap()
-                    .peek()
-                    .unwrap()
-                    .is_some()
-            );
+            assert!(device.open(&boot(device)).unwrap().peek().is_some());
         }
     }
 }

@@ -86,6 +86,10 @@ extern "C" fn erase(chip: &RefCell<Chip>, at: u32) -> c_int {
     chip.borrow_mut().erase(at as usize).is_err().into()
 }
 
+extern "C" fn now() -> u32 {
+    super::NOW.get()
+}
+
 impl Device {
     /// Returns a device of each kind, with `size` bytes of flash.
     pub(super) fn all(size: usize) -> [Device; 3] {
@@ -142,7 +146,8 @@ impl Device {
             size,
             page_size,
         };
-        self.symbol::<extern "C" fn(&CFlash<'_>) -> c_int>("store_open")(&flash)
+        type Open = extern "C" fn(&CFlash<'_>, extern "C" fn() -> u32) -> c_int;
+        self.symbol::<Open>("store_open")(&flash, now)
     }
 
     pub(super) fn save_in_c(&self) -> c_int {
@@ -173,30 +178,38 @@ impl AnyStore<'_> {
         }
     }
 
-    pub(super) fn peek(&mut self) -> Result<Option<Record>> {
+    pub(super) fn peek(&mut self) -> Option<Record> {
         match self {
             AnyStore::Blocking(store) => store.peek(),
-            AnyStore::Async(store) => run_or_cancel(store.peek()),
+            AnyStore::Async(store) => run_or_cancel(async { Ok(store.peek().await) }).unwrap(),
             AnyStore::C(device) => {
                 let mut frame = [0; MAX_FRAME];
-                let len = from_c(device.peek_in_c(&mut frame))?;
-                Ok((len > 0).then(|| Record::from_frame(&frame[..len]).unwrap()))
+                let len = from_c(device.peek_in_c(&mut frame)).unwrap();
+                (len > 0).then(|| Record::from_frame(&frame[..len]).unwrap())
             }
         }
     }
 
-    pub(super) fn confirm(&mut self, record: &Record) -> Result<()> {
+    pub(super) fn confirm(&mut self, record: &Record) {
         match self {
             AnyStore::Blocking(store) => store.confirm(record),
-            AnyStore::Async(store) => run_or_cancel(store.confirm(record)),
-            AnyStore::C(device) => from_c(device.confirm_in_c(record.sequence)).map(drop),
+            AnyStore::Async(store) => {
+                let confirm = async {
+                    store.confirm(record).await;
+                    Ok(())
+                };
+                run_or_cancel(confirm).ok();
+            }
+            AnyStore::C(device) => {
+                from_c(device.confirm_in_c(record.sequence)).ok();
+            }
         }
     }
 
     pub(super) fn drain(&mut self) -> Vec<Record> {
         let mut records = Vec::new();
-        while let Some(record) = self.peek().unwrap() {
-            self.confirm(&record).unwrap();
+        while let Some(record) = self.peek() {
+            self.confirm(&record);
             records.push(record);
             assert!(records.len() < 1000, "the store does not become empty");
         }
@@ -230,6 +243,7 @@ fn from_c(code: c_int) -> Result<usize> {
         -2 => Err(StoreError::InvalidRange),
         -3 => Err(StoreError::Verify),
         -5 => Err(StoreError::Unreadable),
+        -6 => Err(StoreError::Postponed),
         C_FAULT => reset(),
         _ => Ok(code.try_into().unwrap()),
     }

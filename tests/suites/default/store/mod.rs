@@ -3,14 +3,13 @@
 mod chip;
 mod defects;
 mod device;
+mod outages;
 mod power;
 
 use std::cell::Cell;
 
 use derrno::codes::boot;
-use derrno::log::{
-    Args, Arrival, Journal, MAX_FRAME, Record, ResetReason, Store, StoreError, Tracker, dump,
-};
+use derrno::log::{Args, Arrival, Journal, Record, ResetReason, Store, StoreError, Tracker, dump};
 use derrno::{Domain, Severity, Status};
 use derrno_tests::block;
 use derrno_tests::random::Random;
@@ -21,6 +20,8 @@ use device::{Device, SLOTS};
 /// The sizes of the smallest store and of a typical one.
 const SMALL: usize = 2 << 10;
 const TYPICAL: usize = 16 << 10;
+
+const STORE_FAILED: Status = Status::from_code(boot::STORE_FAILED);
 
 thread_local!(static NOW: Cell<u32> = const { Cell::new(0) });
 
@@ -226,10 +227,11 @@ fn too_many_causes_displace_the_least_severe_and_least_recent() {
                 .iter()
                 .map(|record| record.status.native())
                 .collect();
-            let expected = [-1, -2, -3].into_iter().chain(302 - kept..300).chain([-4]);
+            let last = [-4, STORE_FAILED.native()];
+            let expected = [-1, -2, -3].into_iter().chain(302 - kept..300).chain(last);
             assert_eq!(natives, expected.collect::<Vec<_>>(), "{:?}", device.kind);
             assert_eq!(count(&records, error(-3)), 300);
-            assert_eq!(records.last().unwrap().next_sequence(), 603);
+            assert_eq!(records.last().unwrap().next_sequence(), 604);
         }
     }
 }
@@ -247,7 +249,7 @@ fn numbering_continues_across_power_losses_without_extra_wear() {
                 let mut store = device.open(&journal).unwrap();
                 store.save().unwrap();
                 if let Some(already_confirmed) = records.last() {
-                    store.confirm(already_confirmed).unwrap();
+                    store.confirm(already_confirmed);
                 }
                 records.extend(store.drain());
             }
@@ -274,7 +276,7 @@ fn a_range_with_other_data_needs_no_erasing_and_one_save_empties_the_journal() {
         let mut store = device.open(&journal).unwrap();
         assert_eq!(
             (store.save(), store.peek(), most_erases(device)),
-            (Ok(()), Ok(None), 0)
+            (Ok(()), None, 0)
         );
         for native in 0..=SLOTS {
             log(&journal, native as i32, Severity::ERROR);
@@ -307,6 +309,8 @@ fn a_flipped_bit_loses_at_most_one_record_on_the_device_and_in_an_image() {
             assert_eq!(dump::stored(&image).unwrap(), expected);
             device.chip.replace(Chip::new(SMALL));
             device.chip.borrow_mut().bytes = image;
+            device.clear_ram();
+            let journal = boot(device);
             let sent = device.open(&journal).unwrap().drain();
             assert!(
                 sent.iter()
@@ -423,11 +427,9 @@ fn a_bad_range_is_an_error() {
     let (invalid_range, not_open) = (-2, -4);
     for page_size in [0, 16, 96, 4096, 1 << 31] {
         assert_eq!(device.open_in_c(4096, page_size), invalid_range);
-        let peek = device.peek_in_c(&mut [0; MAX_FRAME]);
-        assert_eq!(
-            [device.save_in_c(), peek, device.confirm_in_c(0)],
-            [not_open; 3]
-        );
+        assert_eq!(device.save_in_c(), not_open);
+        let mut store = device::AnyStore::C(device);
+        assert_eq!(count(&store.drain(), STORE_FAILED), 1);
     }
 }
 

@@ -5,8 +5,8 @@ use derrno::{Domain, Severity, Status};
 use derrno_tests::random::Random;
 
 use super::chip::{Chip, Tear};
-use super::device::{AnyStore, Device, Result};
-use super::{NOW, SMALL, boot, in_order};
+use super::device::{AnyStore, Device, Kind};
+use super::{NOW, SMALL, STORE_FAILED, boot, in_order};
 
 const TEARS: [Tear; 9] = [
     Tear::Prefix(0),
@@ -54,31 +54,47 @@ struct Model {
     /// The events that the host must receive, each as a record with a unique time.
     events: Vec<Record>,
     received: Vec<Record>,
+    /// Whether the flash is behind the store. Nothing is sent then, because a power loss would
+    /// undo the confirmations. `outages.rs` tests sending in that state.
+    is_failing: bool,
 }
 
 impl Model {
+    /// Returns whether the chip has failed during the step.
     fn step(
         &mut self,
         step: Step,
         device: &Device,
         journal: &Journal<'_>,
         store: &mut AnyStore<'_>,
-    ) -> Result<()> {
+    ) -> bool {
+        let state = || {
+            let chip = device.chip.borrow();
+            (chip.failures, chip.bytes.clone())
+        };
+        let (failures, bytes) = state();
         match step {
             Step::Log { cause, value } => self.log(journal, cause, value),
-            Step::Save => store.save()?,
+            Step::Save => {
+                let is_saved = store.save().is_ok();
+                self.is_failing = !is_saved || self.is_failing && state().1 == bytes;
+            }
+            Step::Send { .. } if self.is_failing => {}
             Step::Send { is_acknowledged } => {
-                if let Some(record) = store.peek()? {
+                if let Some(record) = store.peek() {
                     self.received.push(record);
                     if is_acknowledged {
-                        store.confirm(&record)?;
+                        store.confirm(&record);
+                        self.is_failing = state().1 == bytes;
                     }
                 }
             }
             Step::Cut(after, tear) => device.chip.borrow_mut().cut = Some((after, tear)),
             Step::FailRead(after) => device.chip.borrow_mut().good_reads = after,
         }
-        Ok(())
+        let has_failed = state().0 != failures;
+        self.is_failing |= has_failed;
+        has_failed
     }
 
     /// Logs an event. The causes have entries of every length, and differ in the code or the site.
@@ -115,7 +131,8 @@ impl Model {
 
     /// Checks that each record is exactly the sum of its events, and that no event is left over.
     fn check(mut self, case: &str) {
-        for record in in_order(self.received, case) {
+        let records = in_order(self.received, case);
+        for record in records.into_iter().filter(|it| it.status != STORE_FAILED) {
             let events: Vec<_> = self
                 .events
                 .extract_if(.., |event| covers(&record, event))
@@ -142,8 +159,10 @@ fn covers(record: &Record, event: &Record) -> bool {
 }
 
 /// Runs the steps on each kind of store, checks the result, and returns the number of failures.
-/// The stores must also leave the same bytes in flash.
+/// The stores must also leave the same bytes in flash, except that the async one is canceled
+/// instead of failing, and so reports that later.
 fn run(devices: &[Device; 3], steps: &[Step], recoveries: &[Recovery], case: &str) -> usize {
+    let steps_len = steps.len();
     let failures = devices.each_ref().map(|device| {
         let case = format!("{:?}, {case}", device.kind);
         device.chip.replace(Chip::new(SMALL));
@@ -152,12 +171,14 @@ fn run(devices: &[Device; 3], steps: &[Step], recoveries: &[Recovery], case: &st
         let (mut model, mut steps, mut failures) = (Model::default(), steps.iter(), 0);
         'boot: loop {
             let journal = boot(device);
-            let mut store = device
-                .open(&journal)
-                .or_else(|_| device.open(&journal))
-                .expect(&case);
+            let before = device.chip.borrow().failures;
+            let mut store = device.open(&journal).expect(&case);
+            // The model needs the boot number, which the journal gets from the flash.
+            if device.chip.borrow().failures != before {
+                (store, model.is_failing) = (device.open(&journal).expect(&case), true);
+            }
             for step in steps.by_ref() {
-                if model.step(*step, device, &journal, &mut store).is_err() {
+                if model.step(*step, device, &journal, &mut store) {
                     failures += 1;
                     match recoveries[failures % recoveries.len()] {
                         Recovery::Continue => continue,
@@ -169,7 +190,9 @@ fn run(devices: &[Device; 3], steps: &[Step], recoveries: &[Recovery], case: &st
             }
             device.chip.borrow_mut().cut = None;
             device.chip.borrow_mut().good_reads = usize::MAX;
-            store.save().expect(&case);
+            // The last failure may have been in a confirmation, which the next save completes.
+            model.log(&journal, 0, 0);
+            assert!((0..steps_len).any(|_| store.save().is_ok()), "{case}");
             let stored = dump::stored(&device.chip.borrow().bytes).expect(&case);
             let mut from_image = model.clone();
             let is_new = |record: &Record| !model.received.contains(record);
@@ -182,7 +205,7 @@ fn run(devices: &[Device; 3], steps: &[Step], recoveries: &[Recovery], case: &st
             return failures;
         }
     });
-    for device in devices {
+    for device in devices.iter().filter(|it| !matches!(it.kind, Kind::Async)) {
         assert!(
             device.chip.borrow().bytes == devices[0].chip.borrow().bytes,
             "{case}"
@@ -260,6 +283,7 @@ fn a_write_that_succeeds_despite_an_error_does_not_get_the_wrong_bank_erased() {
         ] {
             steps.extend([Step::Cut(after, tear), Step::Save]);
         }
+        steps.push(Step::Save); // the third erase is postponed once
         let recoveries = [Recovery::PowerLoss, Recovery::Continue, Recovery::Continue];
         assert_eq!(run(&devices, &steps, &recoveries, &format!("{after}")), 3);
     }

@@ -127,7 +127,9 @@ impl History {
         let (previous, latest) = match self.boots {
             Some((previous, latest)) if !is_restart => (Some(previous), latest),
             Some(_) => {
-                totals.reboots += u64::from(record.boot.max(1));
+                // A store that has failed resumes both counts at its last record, and not at 0.
+                let is_resumed = record.sequence != missing;
+                totals.reboots += u64::from(if is_resumed { 1 } else { record.boot.max(1) });
                 (None, record.boot)
             }
             None => {

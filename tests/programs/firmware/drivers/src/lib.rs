@@ -7,8 +7,9 @@ macro_rules! use_store {
         pub $($async)? fn $name(flash: $Flash, size: u32, journal: &Journal<'_>) -> Option<()> {
             let mut store = $Store::open(flash, 0..size, journal)$(.$await)?.ok()?;
             store.save()$(.$await)?.ok()?;
-            let record = store.peek()$(.$await)?.ok()??;
-            store.confirm(&record)$(.$await)?.ok()
+            let record = store.peek()$(.$await)??;
+            store.confirm(&record)$(.$await)?;
+            Some(())
         }
     };
 }

@@ -6,10 +6,10 @@ include!("flash.rs");
 fn drain() -> Option<()> {
     let mut store = derrno::log::Store::open(Flash, black_box(0..0), &JOURNAL).ok()?;
     loop {
-        store.save().ok()?;
-        while let Ok(Some(record)) = &store.peek() {
+        store.save().ok();
+        while let Some(record) = &store.peek() {
             black_box(&record.to_frame());
-            store.confirm(record).ok()?;
+            store.confirm(record);
         }
     }
 }

@@ -8,10 +8,10 @@ async fn task() -> Option<()> {
         .await
         .ok()?;
     loop {
-        store.save().await.ok()?;
-        while let Ok(Some(record)) = &store.peek().await {
+        store.save().await.ok();
+        while let Some(record) = &store.peek().await {
             black_box(&record.to_frame());
-            store.confirm(record).await.ok()?;
+            store.confirm(record).await;
         }
     }
 }
