@@ -112,6 +112,8 @@ func TestDqlite(t *testing.T) {
 	Must(db.Exec("CREATE TABLE jobs (id INTEGER PRIMARY KEY, name TEXT)"))
 	Expect(t, Err(db.Exec("DELETE FROM missing")), "not_found", resent)
 	Expect(t, Err(db.Exec("NONSENSE")), "invalid_argument", resent)
+	// The five columns of this failed query arrive as the code SQLITE_BUSY.
+	Expect(t, Err(db.Query("SELECT 1, 2, 3, 4, json('{')")), "unknown", unknown)
 	Expect(t, db.QueryRow("SELECT id FROM jobs").Scan(new(int)), "not_found", unknown)
 	Expect(t, open("127.0.0.1:1", "test", driver.WithRetryLimit(1)).Ping(), "no_leader", resent)
 	Expect(t, Err(client.New(ctx, "127.0.0.1:1")), "unavailable", resent)

@@ -48,6 +48,12 @@ func main() {
 				return retrying.TransactIdempotent(ctx, func(tx *dqlite.Tx) error {
 					return Err(tx.Exec(keyed, Must(strconv.Atoi(w.Key))))
 				})
+			case w.Name == "returning":
+				query := "INSERT INTO log VALUES (" + w.Key + ") RETURNING n, n, n, n, n"
+				return autocommit(db, w, timeout, func(ctx context.Context, conn *sql.Conn) error {
+					var n int
+					return conn.QueryRowContext(ctx, query).Scan(&n, &n, &n, &n, &n)
+				})
 			case w.Name == "transaction":
 				return retrying.Transact(ctx, func(tx *dqlite.Tx) error { return Err(tx.Exec(plain, w.Key)) })
 			}

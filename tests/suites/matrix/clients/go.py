@@ -73,7 +73,7 @@ CLIENTS = [
         system="dqlite",
         version=pinned(r"(\S+) +\S+-go-dqlite-dev", ROOT / "tests/setup/packages.txt"),
         command=build_dqlite,
-        writes={"plain": PLAIN, "transaction": PLAIN, "recipe": RECIPE},
+        writes={"plain": PLAIN, "returning": PLAIN, "transaction": PLAIN, "recipe": RECIPE},
         transactions=("transaction", "recipe"),
         hides_unsent=("idle_close",),
         requires=Setting("a `sql.Conn` instead of `DB.Exec`", write="plain", fault="reply_reset"),
