@@ -4,29 +4,23 @@
 mod recipes {
     pub mod fluss;
     pub mod plain;
-    pub mod zookeeper;
 }
-#[allow(dead_code)] // its `main`
-mod orders;
 
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
-use async_nats::jetstream::{self, message::PublishMessage};
-use derrno::retry::{Retry, RetryError};
-use derrno::{Facts, Operation};
-use derrno_clients::Error;
+use async_nats::jetstream;
+use derrno::Facts;
+use derrno_clients::{Error, JetStream, Operation, Resume, Retry, RetryError, RetryExt, ZooKeeper};
 use fluss::{client::FlussConnection, config::Config, metadata::TablePath, row::GenericRow};
-use recipes::zookeeper::{Session, create, set_locked};
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 use zookeeper_client::{Acls, CreateMode, LockPrefix, OwnedLockClient};
 
 const DEADLINE: Duration = Duration::from_secs(120);
-const DUPLICATE_WINDOW: Duration = Duration::from_secs(120);
 
 enum Client {
     Closed,
-    Nats(jetstream::Context),
-    ZooKeeper(Box<Session>, Option<OwnedLockClient>),
+    Nats(JetStream),
+    ZooKeeper(ZooKeeper, Option<OwnedLockClient>),
     /// Leaked, because fluss-rs can spin forever if it is dropped with a queued record.
     Fluss(&'static FlussConnection, Duration),
 }
@@ -43,9 +37,13 @@ async fn main() {
                 let limit = Duration::from_millis(ms.parse().unwrap());
                 open(&system, address, limit).await.map(|new| client = new)
             }
-            ["write", kind, key, ref facts @ ..] => {
-                let facts = facts.first().map_or(Facts::NONE, |_| Facts::RESENT);
-                let outcome = spawnable(write(&client, &name, kind, key, facts)).await;
+            ["write", kind, key, ref options @ ..] => {
+                let option = |name| {
+                    let pair = options.chunks(2).find(|pair| pair[0] == name)?;
+                    Some(Duration::from_millis(pair[1].parse().unwrap()))
+                };
+                let (limit, age) = (option("timeout").unwrap_or(DEADLINE), option("resumed"));
+                let outcome = spawnable(write(&client, &name, kind, key, limit, age)).await;
                 println!("{outcome}");
                 continue;
             }
@@ -74,16 +72,12 @@ async fn open(system: &str, address: &str, limit: Duration) -> Result<Client, Er
         "nats" => {
             let mut js = jetstream::new(async_nats::connect(address).await?);
             js.set_timeout(limit);
-            Client::Nats(js)
+            Client::Nats(JetStream::new(js).timeout(DEADLINE))
         }
         "zookeeper" => {
             let connector = zookeeper_client::Client::connector().with_session_timeout(limit);
-            let session = Session {
-                client: connector.clone().connect(address).await?.into(),
-                address: address.into(),
-                connector,
-            };
-            Client::ZooKeeper(session.into(), None)
+            let zk = ZooKeeper::connect(connector, address).await?;
+            Client::ZooKeeper(zk.timeout(DEADLINE), None)
         }
         "fluss" => {
             let config = Config {
@@ -105,16 +99,33 @@ async fn lock(client: &mut Client, path: &str) -> Result<(), Error> {
     Ok(())
 }
 
-async fn write(client: &Client, name: &str, kind: &str, key: &str, facts: Facts) -> String {
-    let plain = Retry::new(DEADLINE, Operation::WRITE.new_session());
+/// `age` is that of the key, if the write is resumed.
+async fn write(
+    client: &Client,
+    name: &str,
+    kind: &str,
+    key: &str,
+    deadline: Duration,
+    age: Option<Duration>,
+) -> String {
+    let plain = Retry::new(deadline, Operation::SINGLE_WRITE.new_session());
+    let resumable = |zk: &ZooKeeper| age.map_or(zk.clone(), |_| zk.resumed());
     let (subject, data) = (format!("{name}.{key}"), key.as_bytes());
     let (table, mut row) = (TablePath::new("fluss", kind), GenericRow::new(1));
     row.set_field(0, key);
     match (client, kind) {
-        (Client::Nats(js), "plain") => outcome(recipes::plain::append(js, &subject).await),
+        (Client::Nats(js), "plain") => {
+            outcome(recipes::plain::append(js.context(), &subject, deadline).await)
+        }
         (Client::Nats(js), "recipe") => {
-            let (message, id) = (PublishMessage::build(), key.parse().unwrap());
-            outcome(orders::publish(js, &subject, message, id, DUPLICATE_WINDOW, facts).await)
+            let mut publish = js.publish(subject, "").id(key);
+            if let Some(age) = age {
+                let (id, first_sent) = (key.into(), SystemTime::now() - age);
+                publish = publish.resume(Resume { id, first_sent });
+            }
+            publish
+                .await
+                .map_or_else(|error| describe(&error), |_| "done".into())
         }
         (Client::ZooKeeper(session, _), "plain") => {
             let options = CreateMode::PersistentSequential.with_acls(Acls::anyone_all());
@@ -123,20 +134,24 @@ async fn write(client: &Client, name: &str, kind: &str, key: &str, facts: Facts)
                 let zk = session.client().await?;
                 Ok::<_, Error>(zk.create(&path, data, &options).await?)
             };
-            outcome(plain.run_async(sleep, attempt).await)
+            outcome(plain.call(attempt).await)
         }
-        (Client::ZooKeeper(session, _), "recipe") => {
-            outcome(create(session, &format!("/{name}/{key}"), data, facts).await)
-        }
-        (Client::ZooKeeper(_, Some(lock)), "locked") => {
-            outcome(set_locked(lock, &format!("/{name}/data"), data, facts).await)
-        }
+        (Client::ZooKeeper(session, _), "recipe") => outcome(
+            resumable(session)
+                .create_once(&format!("/{name}/{key}"), data)
+                .await,
+        ),
+        (Client::ZooKeeper(session, Some(lock)), "locked") => outcome(
+            resumable(session)
+                .set_locked(lock, &format!("/{name}/data"), data)
+                .await,
+        ),
         (Client::Fluss(connection, limit), "plain") => {
             let attempt = |_| append(connection, &table, &row, *limit);
-            outcome(plain.run_async(sleep, attempt).await)
+            outcome(plain.call(attempt).await)
         }
         (Client::Fluss(connection, _), "recipe") => {
-            outcome(recipes::fluss::write(connection, &table, &row, facts).await)
+            outcome(recipes::fluss::write(connection, &table, &row, age.is_some()).await)
         }
         _ => panic!("unknown write {kind}"),
     }
@@ -148,19 +163,17 @@ async fn append(
     row: &GenericRow<'_>,
     limit: Duration,
 ) -> Result<(), Error> {
-    let table = connection.get_table(path).await.map_err(|error| {
-        let error = Error::from(error);
-        let status = recipes::fluss::classify(&error);
-        Error::with_status(status.with_facts(Facts::READ), error)
-    })?;
+    let table = connection.get_table(path).await;
+    let table = table.map_err(|error| recipes::fluss::advise(error).with_facts(Facts::NOT_SENT))?;
     let written = table.new_append()?.create_writer()?.append(row)?;
     Ok(timeout(limit, written).await??)
 }
 
-fn outcome<T, E: std::fmt::Debug>(result: Result<T, RetryError<E>>) -> String {
-    let Err(error) = result else {
-        return "done".into();
-    };
+fn outcome<T>(result: Result<T, RetryError<Error>>) -> String {
+    result.map_or_else(|error| describe(&error), |_| "done".into())
+}
+
+fn describe(error: &RetryError<Error>) -> String {
     let word = if error.in_doubt() { "doubt" } else { "failed" };
     format!("{word} {error}: {:?}", error.last_error()).replace('\n', " ")
 }

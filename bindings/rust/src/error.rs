@@ -4,25 +4,24 @@ use std::ops::Deref;
 use std::time::Duration;
 use std::{fmt, io};
 
-use derrno::retry::Failure;
-use derrno::{Effect, Status, ToStatus, Verdict};
+use derrno::{Effect, Facts, Status, ToStatus, Verdict};
 
-use crate::{ClientError, UNKNOWN, find, from_dyn, from_error};
+use crate::{ClientError, UNKNOWN, find, from_error};
 
 type Source = dyn std::error::Error + Send + Sync;
 
-/// Any error, together with its verdict. The retry loop accepts it without `classify_with`.
+/// Any error, together with its verdict, which it keeps however you wrap it.
 ///
-/// `?` converts every [`ClientError`], `io::Error` and `Box<dyn Error + Send + Sync>` to this
-/// type. [`from_dyn`] finds the verdict again if you wrap the error, even transparently.
+/// `?` and `From` convert the errors of the enabled clients, `io::Error`, `anyhow::Error` and
+/// `Box<dyn Error + Send + Sync>`, and classify them as [`from_error`] does.
 ///
 /// ```
-/// use derrno::{Kind, Status, ToStatus, codes::errno};
+/// use derrno::{Facts, Kind, Status, ToStatus, codes::errno};
 /// use derrno_clients::Error;
 ///
 /// fn attempt(number: &str) -> Result<u32, Error> {
-///     let invalid = Status::from_code(errno::EINVAL).with_facts(derrno::Facts::NOT_SENT);
-///     let number = number.parse().map_err(|error| Error::with_status(invalid, error))?;
+///     let invalid = Status::from_code(errno::EINVAL).with_facts(Facts::NOT_SENT);
+///     let number = number.parse().map_err(|error| Error::new(invalid, error))?;
 ///     Err(zookeeper_client::Error::NoNode)?;
 ///     Ok(number)
 /// }
@@ -33,32 +32,62 @@ type Source = dyn std::error::Error + Send + Sync;
 #[derive(Debug)]
 pub struct Error(Classified);
 
+/// What derrno knows about an error. The verdict can have more doubt than that of the status.
+#[derive(Clone, Copy)]
+pub(crate) struct Class {
+    pub(crate) status: Status,
+    pub(crate) verdict: Verdict,
+    retry_after: Option<Duration>,
+}
+
+impl Class {
+    pub(crate) fn of(error: &impl ToStatus) -> Class {
+        Class {
+            status: error.status(),
+            verdict: error.verdict(),
+            retry_after: error.retry_after(),
+        }
+    }
+}
+
 /// The source of an [`Error`]. A transparent wrapper hides the error itself, but not its source.
 pub(crate) struct Classified {
-    pub(crate) failure: Failure,
+    pub(crate) class: Class,
     /// Converting an `anyhow::Error` to a plain box would prevent downcasting.
     error: Box<dyn Deref<Target = Source> + Send + Sync>,
 }
 
 impl Error {
-    /// Wraps an error of your own, and keeps its status, verdict and requested delay.
-    ///
-    /// If one of its sources is in doubt, so is the result, unless the facts of your status rule
-    /// that out. If that source is a `RetryError`, the result is also never retried.
-    pub fn new(error: impl ToStatus + std::error::Error + Send + Sync + 'static) -> Error {
-        Error::classified(Failure::new(&error), error.into())
-    }
-
     /// Gives a status to any error or message. The retry loop treats a successful status as an
-    /// unknown error. As with [`new`](Self::new), only facts can remove the doubt of `error`.
-    pub fn with_status(status: Status, error: impl Into<Box<Source>>) -> Error {
-        Error::classified(Failure::new(&status), error.into())
+    /// unknown error.
+    ///
+    /// Only the facts of `status` can remove doubt. So the result is in doubt if `error` is, or if
+    /// it has a source that is in doubt or is not recognized. After a `RetryError` that is in
+    /// doubt, it is also never retried.
+    pub fn new(status: impl ToStatus, error: impl Into<Box<Source>>) -> Error {
+        let (mut class, error) = (Class::of(&status), error.into());
+        let facts = class.status.facts();
+        let remaining = match find(&*error) {
+            Some(cause) if cause.status == UNKNOWN && cause.verdict.given(facts).in_doubt() => {
+                return Error::with_class(cause, error);
+            }
+            Some(cause) => cause.verdict.given(facts),
+            None if error.source().is_some() => UNKNOWN.with_facts(facts).verdict(),
+            None => class.verdict,
+        };
+        if !class.verdict.doubt().contains(remaining.doubt()) {
+            class.verdict = class.verdict.with_effect(Effect::MAYBE_APPLIED);
+        }
+        Error::with_class(class, error)
     }
 
-    /// Wraps an `anyhow::Error` or a similar box, and classifies it with [`from_dyn`].
-    pub fn boxed(error: impl Deref<Target = Source> + Send + Sync + 'static) -> Error {
-        let (failure, error) = (from_dyn(&*error), Box::new(error));
-        Error(Classified { failure, error })
+    /// Adds facts about the call that failed, such as [`Facts::NOT_SENT`] for a failure to connect.
+    #[must_use]
+    pub fn with_facts(mut self, facts: Facts) -> Error {
+        let class = &mut self.0.class;
+        class.status = class.status.with_facts(facts);
+        class.verdict = class.verdict.given(class.status.facts());
+        self
     }
 
     /// Returns the original error, which you can downcast.
@@ -67,49 +96,55 @@ impl Error {
         &**self.0.error
     }
 
-    fn classified(mut failure: Failure, error: Box<Source>) -> Error {
-        if let Some(cause) = find(&*error).filter(|cause| cause.verdict.in_doubt()) {
-            let remaining = cause.status.with_facts(failure.status.facts()).verdict();
-            if cause.status == UNKNOWN && remaining.in_doubt() {
-                failure = cause;
-            } else if !failure.verdict.doubt().contains(remaining.doubt()) {
-                failure.verdict = failure.verdict.with_effect(Effect::MAYBE_APPLIED);
-            }
-        }
+    fn with_class(
+        class: Class,
+        error: impl Deref<Target = Source> + Send + Sync + 'static,
+    ) -> Error {
         let error = Box::new(error);
-        Error(Classified { failure, error })
+        Error(Classified { class, error })
+    }
+
+    fn erased(error: impl Deref<Target = Source> + Send + Sync + 'static) -> Error {
+        Error::with_class(find(&*error).unwrap_or(Class::of(&UNKNOWN)), error)
     }
 }
 
 impl<E: ClientError + std::error::Error + Send + Sync + 'static> From<E> for Error {
     fn from(error: E) -> Error {
-        Error::with_status(from_error(&error), error)
+        Error::with_class(Class::of(&from_error(&error)), Box::<Source>::from(error))
     }
 }
 
 impl From<io::Error> for Error {
     fn from(error: io::Error) -> Error {
-        Error::boxed(Box::<Source>::from(error))
+        Error::erased(Box::<Source>::from(error))
     }
 }
 
 impl From<Box<Source>> for Error {
     fn from(error: Box<Source>) -> Error {
-        Error::boxed(error)
+        Error::erased(error)
+    }
+}
+
+#[cfg(feature = "anyhow")]
+impl From<anyhow::Error> for Error {
+    fn from(error: anyhow::Error) -> Error {
+        Error::erased(error)
     }
 }
 
 impl ToStatus for Error {
     fn status(&self) -> Status {
-        self.0.failure.status
+        self.0.class.status
     }
 
     fn verdict(&self) -> Verdict {
-        self.0.failure.verdict
+        self.0.class.verdict
     }
 
     fn retry_after(&self) -> Option<Duration> {
-        ToStatus::retry_after(&self.0.failure)
+        self.0.class.retry_after
     }
 }
 
@@ -133,7 +168,7 @@ impl fmt::Debug for Classified {
 
 impl fmt::Display for Classified {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(&self.failure.status, f)
+        fmt::Display::fmt(&self.class.status, f)
     }
 }
 

@@ -4,27 +4,15 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use async_nats::jetstream::kv::Store;
-use derrno::{Facts, Operation, retry::Retry};
-use derrno_clients::Error;
+use derrno_clients::{Operation, Retry, RetryExt};
 
 /// Adds 1 to a counter once. Each worker makes one call at a time, with a new token.
 /// After an error, call it again with the same token.
-pub async fn increment(
-    kv: &Store,
-    key: &str,
-    worker: &str,
-    token: &str,
-    facts: Facts,
-) -> Result<()> {
-    let attempt = |_| async {
-        let result = try_increment(kv, key, worker, token).await;
-        result.map_err(Error::boxed)
-    };
-    Retry::new(Duration::from_secs(120), Operation::IDEMPOTENT.rereads())
-        .facts(facts)
-        .run_async(tokio::time::sleep, attempt)
-        .await?;
-    Ok(())
+pub async fn increment(kv: &Store, key: &str, worker: &str, token: &str) -> Result<()> {
+    let retry = Retry::new(Duration::from_secs(120), Operation::IDEMPOTENT.rereads());
+    Ok(retry
+        .call(|_| try_increment(kv, key, worker, token))
+        .await?)
 }
 
 async fn try_increment(kv: &Store, key: &str, worker: &str, token: &str) -> Result<()> {

@@ -2,12 +2,10 @@
 
 use std::time::Duration;
 
-use derrno::codes::fluss::{LEADER_NOT_AVAILABLE_EXCEPTION, TABLE_NOT_EXIST};
-use derrno::retry::{Retry, RetryError};
-use derrno::{Facts, Operation, Status, ToStatus};
-use derrno_clients::Error;
+use derrno::codes::fluss::TABLE_NOT_EXIST;
+use derrno::{Advice, ToStatus, retry::Failure};
+use derrno_clients::{Error, Operation, Retry, RetryError, RetryExt};
 use fluss::{client::FlussConnection, metadata::TablePath, row::GenericRow};
-use tokio::time::{sleep, timeout};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(5); // fluss-rs itself waits forever
@@ -17,24 +15,22 @@ pub async fn write(
     connection: &FlussConnection,
     path: &TablePath,
     row: &GenericRow<'_>,
-    facts: Facts,
+    is_resumed: bool,
 ) -> Result<(), RetryError<Error>> {
     let send = || async {
         let table = connection.get_table(path).await?; // reloads the leaders after an outage
         table.new_upsert()?.create_writer()?.upsert(row)?.await
     };
-    let attempt = |_| async { Ok(timeout(ATTEMPT_TIMEOUT, send()).await??) };
-    Retry::new(TIMEOUT, Operation::IDEMPOTENT)
-        .facts(facts)
-        .classify_with(classify)
-        .run_async(sleep, attempt)
-        .await
+    let retry = Retry::new(TIMEOUT, Operation::IDEMPOTENT).attempt_timeout(ATTEMPT_TIMEOUT);
+    let retry = if is_resumed { retry.resumed() } else { retry };
+    retry.call(|_| async { send().await.map_err(advise) }).await
 }
 
 /// Retries a table that the client has forgotten, which it reports as missing.
-pub fn classify(error: &Error) -> Status {
+pub fn advise(error: fluss::error::Error) -> Error {
+    let error = Error::from(error);
     match error.code() {
-        TABLE_NOT_EXIST => Status::from_code(LEADER_NOT_AVAILABLE_EXCEPTION),
-        _ => error.status(),
+        TABLE_NOT_EXIST => Error::new(Failure::new(&error).with_advice(Advice::REFRESH), error),
+        _ => error,
     }
 }

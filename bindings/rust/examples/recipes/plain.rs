@@ -3,15 +3,18 @@
 use std::time::Duration;
 
 use async_nats::jetstream::Context;
-use derrno::retry::{Operation, Retry, RetryError};
-use derrno_clients::Error;
-use tokio::time::{sleep, timeout};
+use derrno_clients::{Error, Operation, Retry, RetryError, RetryExt};
 
-pub async fn append(js: &Context, subject: &str) -> Result<u64, RetryError<Error>> {
-    Retry::new(Duration::from_secs(120), Operation::WRITE)
-        .run_async(sleep, |attempt| async move {
-            let ack = js.publish(subject.to_owned(), "3 apples".into()).await?;
-            Ok(timeout(attempt.remaining, ack).await??.sequence)
-        })
+pub async fn append(
+    js: &Context,
+    subject: &str,
+    timeout: Duration,
+) -> Result<u64, RetryError<Error>> {
+    let send = |_| async {
+        let ack = js.publish(subject.to_owned(), "3 apples".into()).await?;
+        anyhow::Ok(ack.await?.sequence)
+    };
+    Retry::new(timeout, Operation::SINGLE_WRITE)
+        .call(send)
         .await
 }

@@ -46,7 +46,7 @@ pub(crate) fn mapped() -> Vec<crate::upstream::Mapped> {
 
 /// Returns the status of the error's source, or a general error that is in doubt.
 fn cause(error: &dyn Error) -> Status {
-    let status = error.source().and_then(find).map(|failure| failure.status);
+    let status = error.source().and_then(find).map(|class| class.status);
     let status = status.or_else(|| match source_text(error).as_str() {
         // The task that owns the connection has ended. The error's type is private.
         "channel closed" | "broken pipe" => Some(Status::from_code(nats::CONNECTION_CLOSED)),

@@ -4,7 +4,7 @@ use std::future::Future;
 use std::time::Duration;
 
 use derrno::{Advice, Effect, Kind, Lost, Operation};
-use derrno_clients::{ClientError, from_dyn, from_error, may_retry};
+use derrno_clients::{ClientError, from_error, may_retry};
 
 fn displayed<E: ClientError>(error: &E) -> String {
     from_error(error).to_string()
@@ -29,9 +29,9 @@ fn closed_port() -> (tokio::net::TcpSocket, String) {
 #[test]
 fn io_error_keeps_its_os_number() {
     let error = std::fs::File::open("/nowhere/at all").unwrap_err();
-    assert_eq!(from_dyn(&error).status.to_string(), "errno:2 ENOENT");
+    assert_eq!(from_error(&error).code(), derrno::codes::errno::ENOENT);
     let closed = std::io::Error::from(std::io::ErrorKind::UnexpectedEof);
-    assert_eq!(from_dyn(&closed).status, derrno::no_response());
+    assert_eq!(from_error(&closed), derrno::no_response());
 }
 
 fn api_error(json: &str) -> async_nats::jetstream::Error {
@@ -55,7 +55,7 @@ fn jetstream_error_is_identified_by_number_and_description() {
     assert_eq!(store.effect(), Effect::MAYBE_APPLIED);
     let forged = std::io::Error::other("bad key: x (code 400, error code 10058)");
     assert!(
-        from_dyn(&forged).verdict.is_unlisted(),
+        from_error(&forged).verdict().is_unlisted(),
         "only the type identifies an error"
     );
     assert!(
@@ -78,7 +78,7 @@ fn refused_connection_maps_to_a_connect_error() {
             "zookeeper:-4 CONNECTIONLOSS",
             "{by_zookeeper}"
         );
-        assert!(may_retry(&by_nats, Operation::WRITE.new_session()));
+        assert!(may_retry(&by_nats, Operation::SINGLE_WRITE.new_session()));
     });
 }
 
@@ -160,9 +160,9 @@ fn errors_with_success_codes_and_read_timeouts_are_in_doubt() {
         .set_read_timeout(Some(Duration::from_millis(1)))
         .expect("a valid timeout");
     for code in [
-        from_dyn(&socket.recv(&mut [0]).unwrap_err()).status,
-        from_dyn(&std::io::Error::from_raw_os_error(0)).status,
-        from_dyn(&derrno::Status::OK).status,
+        from_error(&socket.recv(&mut [0]).unwrap_err()),
+        from_error(&std::io::Error::from_raw_os_error(0)),
+        from_error(&anyhow::anyhow!(derrno::Status::OK)),
         from_error(&zookeeper_client::Error::UnexpectedErrorCode(0)),
     ] {
         assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");

@@ -15,10 +15,12 @@ macro_rules! assert_codes {
     };
 }
 
+mod calls;
 mod classify;
 #[path = "../../examples/recipes/counter.rs"]
 mod counter;
 mod errors;
+mod first_programs;
 mod nats;
 mod proxy;
 mod tutorial;
@@ -39,7 +41,7 @@ async fn check_codes(calls: Vec<(&str, Code, Call<'_>)>) -> Vec<Status> {
     let (mut statuses, mut wrong) = (Vec::new(), Vec::new());
     for (name, code, error) in join_all(calls).await {
         let error = error.unwrap_or_else(|| panic!("{name} succeeded"));
-        let status = derrno_clients::from_dyn(&*error).status;
+        let status = derrno_clients::from_error(&error);
         println!("{status} <- {name}");
         if !status.is(code) {
             wrong.push(format!(
@@ -64,6 +66,17 @@ fn assert_in_doubt(statuses: &[Status]) {
 /// Returns the address of a server that the live harness has started.
 fn address(variable: &str) -> String {
     std::env::var(variable).expect("run `cargo test --test live rust_clients::` in the root")
+}
+
+/// Returns the rows of a file in tests/data/cases.
+fn cases(name: &str) -> Vec<Vec<String>> {
+    let path = format!(
+        "{}/../../tests/data/cases/{name}",
+        env!("CARGO_MANIFEST_DIR")
+    );
+    let text = std::fs::read_to_string(path).unwrap();
+    let cells = |line: &str| line.split(',').map(String::from).collect();
+    text.lines().skip(1).map(cells).collect()
 }
 
 async fn until(what: &str, condition: impl AsyncFn() -> bool) {

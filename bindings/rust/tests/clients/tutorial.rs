@@ -4,7 +4,6 @@ use std::process::Command;
 use std::time::Duration;
 
 use async_nats::jetstream::stream::Config;
-use derrno::Facts;
 
 use crate::counter::increment;
 use crate::nats::{bucket, connect};
@@ -46,9 +45,7 @@ async fn each_increment_is_counted_once() {
         let (kv, worker) = (kv.clone(), worker.to_string());
         workers.spawn(async move {
             for token in TOKENS {
-                increment(&kv, "n", &worker, token, Facts::NONE)
-                    .await
-                    .unwrap();
+                increment(&kv, "n", &worker, token).await.unwrap();
             }
         });
     }

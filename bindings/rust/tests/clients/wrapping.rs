@@ -8,8 +8,8 @@ use async_nats::RequestError;
 use async_nats::RequestErrorKind::{MaxPayloadExceeded, NoResponders, TimedOut};
 use derrno::codes::{errno, zookeeper};
 use derrno::retry::{Failure, Retry};
-use derrno::{Domain, Facts, Kind, Lost, Operation, Status, ToStatus, Verdict};
-use derrno_clients::{Error, from_dyn, from_error};
+use derrno::{Advice, Domain, Facts, Kind, Lost, Operation, Status, ToStatus, Verdict};
+use derrno_clients::{Error, from_error};
 
 #[derive(Debug, thiserror::Error)]
 enum Wrapper<E> {
@@ -20,17 +20,26 @@ enum Wrapper<E> {
     Transparent(E),
 }
 
+fn from_dyn(error: impl StdError + Send + Sync + 'static) -> Failure {
+    let error = anyhow::Error::new(error);
+    let status = from_error(&error);
+    let failure = Failure::new(&Error::from(error));
+    assert!(status.verdict().doubt().contains(failure.verdict().doubt()));
+    failure
+}
+
 /// Classifies the error in each wrapper that leaves it in the chain of sources.
 fn wrapped<E: StdError + Send + Sync + 'static>(error: impl Fn() -> E) -> Vec<Failure> {
     let boxed = || Box::<dyn StdError + Send + Sync>::from(error());
     vec![
-        from_dyn(&error()),
-        from_dyn(&Wrapper::Source(Wrapper::Source(error()))),
-        from_dyn(&*anyhow::Error::new(error()).context("cannot publish")),
-        from_dyn(&io::Error::new(io::ErrorKind::ResourceBusy, error())),
-        from_dyn(&Wrapper::Transparent(Error::from(boxed()))),
-        from_dyn(&std::sync::Arc::new(Error::from(boxed()))),
-        Failure::new(&Error::boxed(anyhow::Error::new(error()))),
+        from_dyn(error()),
+        from_dyn(Wrapper::Source(Wrapper::Source(error()))),
+        Failure::new(&Error::from(
+            anyhow::Error::new(error()).context("cannot publish"),
+        )),
+        from_dyn(io::Error::new(io::ErrorKind::ResourceBusy, error())),
+        from_dyn(Wrapper::Transparent(Error::from(boxed()))),
+        from_dyn(std::sync::Arc::new(Error::from(boxed()))),
         Failure::new(&Error::from(io::Error::other(io::Error::other(error())))),
     ]
 }
@@ -49,7 +58,7 @@ fn a_client_error_or_a_status_keeps_its_verdict() {
     assert_kept(from_error(&error()), || Error::from(error()));
     let status = Status::from_code(zookeeper::NODEEXISTS).with_facts(Facts::RESENT);
     assert_kept(status, || status);
-    assert_kept(status, || Error::with_status(status, error()));
+    assert_kept(status, || Error::new(status, error()));
     let error = io::Error::other(Wrapper::Source(io::Error::from(status)));
     assert_eq!(Failure::new(&error), Failure::new(&status));
 }
@@ -72,26 +81,78 @@ fn an_error_of_your_own_keeps_its_verdict_and_delay() {
         }
     }
 
-    assert_kept(Busy, || Error::new(Busy));
-    assert!(Error::boxed(anyhow::anyhow!(Busy)).get_ref().is::<Busy>());
+    assert_kept(Busy, || Error::new(Busy, Busy));
+    assert!(Error::from(anyhow::anyhow!(Busy)).get_ref().is::<Busy>());
 }
 
 #[test]
 fn only_a_fact_removes_the_doubt_of_a_cause() {
     let busy = Status::from_code(errno::EBUSY);
-    let verdict = |status, kind| {
-        Error::with_status(status, Wrapper::Source(RequestError::new(kind))).verdict()
-    };
+    let verdict =
+        |status, kind| Error::new(status, Wrapper::Source(RequestError::new(kind))).verdict();
     assert!(!verdict(busy, NoResponders).in_doubt());
     assert!(!verdict(busy.with_facts(Facts::NOT_SENT), TimedOut).in_doubt());
     for status in [busy, Status::from_code(errno::ENOENT)] {
         assert_eq!(verdict(status, TimedOut).doubt(), derrno::Doubt::UNKNOWN);
     }
-    let inner = derrno::retry(Duration::ZERO, Operation::WRITE, || {
+    let inner = derrno::retry(Duration::ZERO, Operation::SINGLE_WRITE, || {
         derrno::no_response().into_result()
     });
-    let outer = Error::with_status(busy, inner.unwrap_err()).verdict();
+    let outer = Error::new(busy, inner.unwrap_err()).verdict();
     assert!(outer.in_doubt() && !outer.may_retry(Operation::READ));
+}
+
+#[test]
+fn the_shared_cases_keep_their_doubt() {
+    type Boxed = Box<dyn StdError + Send + Sync>;
+    #[derive(Debug, thiserror::Error)]
+    #[error("the order was not stored")]
+    struct Own(#[source] Boxed);
+
+    let unavailable = Status::from_code(zookeeper::THROTTLEDOP);
+    let error = |name: &str| -> Boxed {
+        match name {
+            "lost_reply" => zookeeper_client::Error::ConnectionLoss.into(),
+            "timeout" => io::Error::from(io::ErrorKind::TimedOut).into(),
+            "unknown" => std::fmt::Error.into(),
+            "refused" => zookeeper_client::Error::Throttled.into(),
+            _ => panic!("unknown error {name}"),
+        }
+    };
+    let wrap = |error: Boxed| Boxed::from(Own(error));
+    let advise = |error: Boxed, advice| {
+        let error = Error::from(error);
+        Error::new(Failure::new(&error).with_advice(advice), error)
+    };
+    for case in crate::cases("keeps-doubt.csv") {
+        let (name, treatment) = (&*case[0], &*case[1]);
+        // A Rust error has one source, cannot be serialized, and is absent from a success.
+        if treatment.starts_with("joined") || treatment == "copy" || name == "success" {
+            continue;
+        }
+        let treated = || match treatment {
+            "none" => error(name).into(),
+            "wrapper" => wrap(error(name)).into(),
+            "label" | "classifier_of_wrapper" => Error::new(unavailable, wrap(error(name))),
+            "classifier" => Error::new(unavailable, error(name)),
+            "advice_backoff" => advise(error(name), Advice::BACKOFF),
+            "advice_continue" => advise(error(name), Advice::CONTINUE),
+            "advice_none" => advise(error(name), Advice::NONE),
+            "not_sent" => Error::from(error(name)).with_facts(Facts::NOT_SENT),
+            _ => panic!("unknown treatment {treatment}"),
+        };
+        let mut calls = 0;
+        let result = derrno::retry(Duration::MAX, Operation::SINGLE_WRITE, || {
+            calls += 1;
+            if calls == 1 { Err(treated()) } else { Ok(()) }
+        });
+        let outcome = match result {
+            Ok(()) => "done",
+            Err(error) if error.in_doubt() => "in_doubt",
+            Err(_) => "failed",
+        };
+        assert_eq!(case[2..], [outcome, &calls.to_string()], "{case:?}");
+    }
 }
 
 #[tokio::test]
@@ -100,12 +161,12 @@ async fn a_tokio_timeout_is_not_a_lost_connection() {
     let elapsed = async || (tokio::time::timeout(Duration::ZERO, never()).await).unwrap_err();
     for verdict in [
         Error::from(elapsed().await).verdict(),
-        from_dyn(&Wrapper::Source(elapsed().await)).verdict,
+        from_dyn(Wrapper::Source(elapsed().await)).verdict(),
         io::Error::from(elapsed().await).verdict(),
     ] {
         assert_eq!(verdict.kind(), Kind::TIMEOUT);
         assert_eq!(verdict.lost(), Lost::NOTHING);
-        assert!(verdict.may_retry(Operation::READ) && !verdict.may_retry(Operation::WRITE));
+        assert!(verdict.may_retry(Operation::READ) && !verdict.may_retry(Operation::SINGLE_WRITE));
     }
 }
 
@@ -119,8 +180,8 @@ fn a_retry_error_keeps_the_doubt_of_earlier_attempts() {
         };
         assert_eq!(error().attempts, 2);
         for failure in [wrapped(error), wrapped(|| Wrapper::Transparent(error()))].concat() {
-            assert_eq!(failure.verdict.in_doubt(), in_doubt, "{failure:?}");
-            assert_eq!(failure.verdict.is_unlisted(), in_doubt, "{failure:?}");
+            assert_eq!(failure.verdict().in_doubt(), in_doubt, "{failure:?}");
+            assert_eq!(failure.verdict().is_unlisted(), in_doubt, "{failure:?}");
         }
         let as_io = io::Error::new(io::ErrorKind::ResourceBusy, error());
         assert_eq!(as_io.verdict().is_unlisted(), in_doubt);
@@ -134,8 +195,8 @@ fn a_transparent_wrapper_does_not_hide_an_earlier_write() {
     use async_nats::jetstream::kv::{CreateError, CreateErrorKind};
     use async_nats::jetstream::object_store::{DeleteError, DeleteErrorKind};
     use async_nats::jetstream::object_store::{PutError, PutErrorKind};
-    fn hidden(error: impl StdError + 'static) -> Status {
-        from_dyn(&Wrapper::Transparent(error)).status
+    fn hidden(error: impl StdError + Send + Sync + 'static) -> Status {
+        from_dyn(Wrapper::Transparent(error)).status()
     }
     let cause = || RequestError::new(NoResponders);
     crate::assert_in_doubt(&[
@@ -154,7 +215,7 @@ fn an_os_error_does_not_prove_that_nothing_was_sent() {
         assert_kept(error(), error);
     }
     let no_socket = errno::Platform::CURRENT.number(errno::EMFILE).unwrap();
-    let once = Retry::new(Duration::ZERO, Operation::WRITE).facts(Facts::SENT_ONCE);
+    let once = Retry::new(Duration::ZERO, Operation::SINGLE_WRITE).facts(Facts::SENT_ONCE);
     let result = once.run(|_| Err::<(), _>(io::Error::from_raw_os_error(no_socket)));
     assert!(!result.unwrap_err().in_doubt());
     let stated = io::Error::from(errno::from_connect(no_socket));
