@@ -21,9 +21,8 @@ pub const DERRNO_DECODED_INCOMPLETE: c_int = 2;
 /// vendor: omit
 pub const DERRNO_DECODED_MALFORMED: c_int = 3;
 
-/// The output of a derrno_decode_*() function. The decoders are declared in each system's header
-/// and return a DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field
-/// except `length` is zero. Library only.
+/// The output of derrno_decode_dqlite() and derrno_decode_fauna(), which return a DERRNO_DECODED_*
+/// value. Unless that is DERRNO_DECODED_FAILED, every field except `length` is zero. Library only.
 /// vendor: omit
 #[repr(C)]
 #[derive(Clone, Copy)]

@@ -8,12 +8,8 @@ pub mod errno;
 pub mod fauna;
 #[cfg(feature = "fluss")]
 pub mod fluss;
-#[cfg(feature = "http")]
-pub mod http;
 #[cfg(feature = "kafka")]
 pub mod kafka;
-#[cfg(feature = "mqtt")]
-pub mod mqtt;
 #[cfg(feature = "nats")]
 pub mod nats;
 #[cfg(feature = "sqlstate")]

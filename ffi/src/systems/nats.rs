@@ -1,14 +1,11 @@
-//! The adapters and the decoder for NATS.
+//! The adapters for NATS.
 
 use core::ffi::{c_char, c_int};
 
 use derrno::codes::{self, nats_err};
-use derrno::wire::Decoded;
-use derrno::wire::nats::{headers, jetstream, line};
 
 use crate::code::derrno_status;
 use crate::pointer::{LazyString, bytes};
-use crate::wire::{decode, derrno_decoded};
 
 /// Returns the status for a server's "-ERR" line, or for just the message in that line. Returns an
 /// unlisted code if `line` is NULL or is not recognized.
@@ -48,38 +45,4 @@ pub unsafe extern "C" fn derrno_from_nats_client(
 ) -> derrno_status {
     // SAFETY: the caller upholds the safety contract of `new`.
     codes::nats::from_client(status, js_err_code, unsafe { LazyString::new(text) }).into()
-}
-
-/// For derrno_decode_nats(): a control line, such as "-ERR ...".
-/// vendor: omit
-pub const DERRNO_NATS_PART_LINE: c_int = 0;
-/// For derrno_decode_nats(): the header block of a message.
-/// vendor: omit
-pub const DERRNO_NATS_PART_HEADERS: c_int = 1;
-/// For derrno_decode_nats(): the JSON body of a JetStream reply or acknowledgement.
-/// vendor: omit
-pub const DERRNO_NATS_PART_JETSTREAM: c_int = 2;
-
-/// Decodes data from a NATS server.
-/// `part` is a DERRNO_NATS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
-/// Library only.
-///
-/// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-#[unsafe(no_mangle)]
-pub unsafe extern "C" fn derrno_decode_nats(
-    part: c_int,
-    data: *const u8,
-    len: usize,
-    out: *mut derrno_decoded,
-    out_size: usize,
-) -> c_int {
-    // SAFETY: the caller upholds the safety contract of `decode`.
-    unsafe {
-        decode(data, len, out, out_size, |data| match part {
-            DERRNO_NATS_PART_LINE => line(data),
-            DERRNO_NATS_PART_HEADERS => headers(data),
-            DERRNO_NATS_PART_JETSTREAM => jetstream(data),
-            _ => Decoded::Malformed(0),
-        })
-    }
 }

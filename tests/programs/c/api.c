@@ -283,13 +283,15 @@ static void a_context_is_kept_exactly_or_not_at_all(void) {
     }
 }
 
+// A FAILURE response with the code 12 and an empty message.
+static const uint8_t failure[24] = {2, 0, 0, 0, 0, 0, 0, 0, 12};
+
 static void an_impossible_length_is_like_a_null_pointer(void) {
     const size_t lengths[] = {(size_t)PTRDIFF_MAX + 1, SIZE_MAX};
-    const uint8_t fluss[] = {0, 0, 0, 3, 2, 8, 46};
     for (size_t i = 0; i < sizeof lengths / sizeof *lengths; i++) {
         struct derrno_decoded d;
         d.length = 77;
-        CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &d, lengths[i]) ==
+        CHECK(derrno_decode_dqlite(failure, sizeof failure, &d, lengths[i]) ==
               DERRNO_DECODED_FAILED);
         CHECK(d.length == 77);
         CHECK(derrno_from_fluss(-2, "Fluss writer closed: x", lengths[i]).context == 0);
@@ -374,7 +376,6 @@ static void verdict_fields_can_be_replaced(void) {
 
 // Simulates callers that were built with an older, smaller struct and with a newer, larger struct.
 static void decoders_respect_the_callers_struct_size(void) {
-    const uint8_t fluss[] = {0, 0, 0, 3, 2, 8, 46};
     struct {
         struct derrno_decoded known;
         uint64_t newer;
@@ -383,60 +384,19 @@ static void decoders_respect_the_callers_struct_size(void) {
                             sizeof(struct derrno_decoded), sizeof longer};
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         memset(&longer, 0x55, sizeof longer);
-        CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &longer.known,
-                                  sizes[i]) == DERRNO_DECODED_FAILED);
+        CHECK(derrno_decode_dqlite(failure, sizeof failure, &longer.known, sizes[i]) ==
+              DERRNO_DECODED_FAILED);
         const uint8_t *bytes = (const uint8_t *)&longer;
         for (size_t k = sizes[i]; k < sizeof longer; k++) {
             CHECK(bytes[k] == 0x55); // bytes beyond the caller's struct are untouched
         }
-        CHECK(sizes[i] < sizeof(size_t) || longer.known.length == sizeof fluss);
+        CHECK(sizes[i] < sizeof(size_t) || longer.known.length == sizeof failure);
         CHECK(sizes[i] < sizeof longer || longer.newer == 0);
     }
 }
 
-static int decode_nats(int part, const char *text, struct derrno_decoded *out) {
-    return derrno_decode_nats(part, (const uint8_t *)text, strlen(text), out, sizeof *out);
-}
-
 static void received_bytes_are_decoded(void) {
     struct derrno_decoded d;
-    const uint8_t fluss[] = {0, 0, 0, 3, 2, 8, 46};
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &d, sizeof d) ==
-          DERRNO_DECODED_FAILED);
-    CHECK(d.length == sizeof fluss && d.closes == 1 && d.message_len == 0);
-    CHECK(d.status.table_domain == DERRNO_DOMAIN_FLUSS &&
-          d.status.native == DERRNO_FLUSS_AUTHENTICATE_EXCEPTION);
-    CHECK(derrno_kind(derrno_classify(d.status)) == DERRNO_KIND_UNAUTHENTICATED);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, 6, &d, sizeof d) ==
-              DERRNO_DECODED_INCOMPLETE &&
-          d.length == 1);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_1, fluss + 5, 2, NULL, 0) ==
-          DERRNO_DECODED_FAILED);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_2, fluss + 5, 2, NULL, 0) ==
-          DERRNO_DECODED_NOT_AN_ERROR);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_3, fluss + 5, 1, &d, sizeof d) ==
-              DERRNO_DECODED_MALFORMED &&
-          d.length == 1);
-    CHECK(derrno_decode_fluss(77, fluss, sizeof fluss, &d, sizeof d) == DERRNO_DECODED_MALFORMED &&
-          d.status.table_domain == 0);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, NULL, 7, &d, sizeof d) ==
-              DERRNO_DECODED_INCOMPLETE &&
-          d.length == 4);
-
-    const uint8_t zookeeper[] = {0, 0, 0, 16, 0, 0,  0,    1,    0,    0,
-                                 0, 0, 0, 0,  0, 32, 0xff, 0xff, 0xff, 0x9b};
-    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_REPLY, zookeeper, sizeof zookeeper, &d,
-                                  sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.status.native == DERRNO_ZOOKEEPER_NONODE);
-    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_MULTI, zookeeper, sizeof zookeeper, NULL,
-                                  0) == DERRNO_DECODED_FAILED);
-    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_MULTI_READ, zookeeper, sizeof zookeeper,
-                                  NULL, 0) == DERRNO_DECODED_FAILED);
-    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_CONNECT, zookeeper, 3, &d, sizeof d) ==
-          DERRNO_DECODED_INCOMPLETE);
-    CHECK(derrno_decode_zookeeper(-1, zookeeper, sizeof zookeeper, NULL, 0) ==
-          DERRNO_DECODED_MALFORMED);
-
     uint8_t dqlite[40] = {4, 0, 0, 0, 0, 0, 0, 0, 12};
     memcpy(dqlite + 16, "no database opened", 18);
     CHECK(derrno_decode_dqlite(dqlite, sizeof dqlite, &d, sizeof d) == DERRNO_DECODED_FAILED);
@@ -445,31 +405,13 @@ static void received_bytes_are_decoded(void) {
     CHECK(d.message > dqlite && d.detail_len == 0 &&
           derrno_advice(derrno_classify(d.status)) == DERRNO_ADVICE_RECONNECT);
     CHECK(derrno_decode_dqlite(NULL, 0, NULL, 0) == DERRNO_DECODED_INCOMPLETE);
+    CHECK(derrno_decode_dqlite(dqlite, sizeof dqlite - 1, &d, sizeof d) ==
+              DERRNO_DECODED_INCOMPLETE &&
+          d.length == 1 && d.status.table_domain == 0);
 
-    CHECK(decode_nats(DERRNO_NATS_PART_LINE, "-ERR 'Stale Connection'\r\n", &d) ==
-              DERRNO_DECODED_FAILED &&
-          d.closes == 1);
-    CHECK(decode_nats(DERRNO_NATS_PART_HEADERS, "NATS/1.0 503\r\n\r\n", &d) ==
-              DERRNO_DECODED_FAILED &&
-          d.status.native == 503);
-    CHECK(decode_nats(DERRNO_NATS_PART_JETSTREAM, "{\"error\":{\"code\":404,\"err_code\":10059}}",
-                      &d) == DERRNO_DECODED_FAILED);
-    CHECK(d.status.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND &&
-          IN(d.status, derrno_context_of(0, 404)) && d.detail_len == 29);
-    const char head[] = "HTTP/1.1 503 Service Unavailable\r\n\r\n";
-    CHECK(derrno_decode_http((const uint8_t *)head, strlen(head), &d, sizeof d) ==
-              DERRNO_DECODED_FAILED &&
-          d.status.native == 503);
     const char limited[] = "{\"stats\":{\"rate_limits_hit\":[\"read\"]}}";
     CHECK(derrno_retry_after_fauna(limited, strlen(limited)) == 1000 &&
           derrno_retry_after_fauna(NULL, 3) == 0);
-    CHECK(decode_nats(3, "", &d) == DERRNO_DECODED_MALFORMED);
-
-    const uint8_t refused[] = {0x20, 2, 0, 5};
-    CHECK(derrno_decode_mqtt(4, refused, sizeof refused, &d, sizeof d) == DERRNO_DECODED_FAILED &&
-          d.closes == 1);
-    CHECK(d.status.native == DERRNO_MQTT_CONNACK_REFUSED_NOT_AUTHORIZED &&
-          IN(d.status, DERRNO_MQTT_CONTEXT_CONNACK));
 
     const char late[] = "{\"error\":{\"code\":\"time_out\",\"message\":\"late\"}}";
     CHECK(derrno_decode_fauna(503, (const uint8_t *)late, strlen(late), &d, sizeof d) ==
@@ -482,55 +424,7 @@ static void received_bytes_are_decoded(void) {
     CHECK(derrno_decode_fauna(200, NULL, 0, &d, sizeof d) == DERRNO_DECODED_INCOMPLETE);
 }
 
-static void multi_results_can_be_iterated(void) {
-    // A create that was rolled back, a failed check, a delete that did not run, and the end marker.
-    const uint8_t multi[] = {0xff, 0xff, 0xff, 0xff, 0,    0,    0,    0,    0,    0,
-                             0,    0,    0,    0xff, 0xff, 0xff, 0xff, 0,    0xff, 0xff,
-                             0xff, 0x99, 0xff, 0xff, 0xff, 0x99, 0xff, 0xff, 0xff, 0xff,
-                             0,    0xff, 0xff, 0xff, 0xfe, 0xff, 0xff, 0xff, 0xfe, 0xff,
-                             0xff, 0xff, 0xff, 1,    0xff, 0xff, 0xff, 0xff};
-    const int32_t natives[] = {DERRNO_ZOOKEEPER_OK, DERRNO_ZOOKEEPER_BADVERSION,
-                               DERRNO_ZOOKEEPER_RUNTIMEINCONSISTENCY};
-    struct derrno_status code = {0, 0, 0, 77};
-    size_t at = 0;
-    for (int i = 0; i < 3; i++) {
-        CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at,
-                                      &code) == 1);
-        CHECK(at == (size_t)(i + 1) * 13 && code.native == natives[i]);
-        CHECK(code.table_domain == DERRNO_DOMAIN_ZOOKEEPER &&
-              IN(code, DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI));
-    }
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, &code) ==
-              0 &&
-          at == 39);
-    at = 13;
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI_READ, multi, sizeof multi, &at,
-                                  &code) == 1 &&
-          code.context == 0);
-
-    const size_t bad[] = {1, sizeof multi, sizeof multi + 1, (size_t)-1};
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
-        at = bad[i];
-        code.native = 77;
-        CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at,
-                                      &code) == 0);
-        CHECK(at == bad[i] && code.native == 77);
-    }
-    at = 0;
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, 12, &at, &code) == 0);
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_REPLY, multi, sizeof multi, &at, &code) ==
-          0);
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, NULL, sizeof multi, &at, &code) ==
-          0);
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, NULL) ==
-              0 &&
-          at == 0);
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, NULL, &code) ==
-          0);
-}
-
 int main(void) {
-    multi_results_can_be_iterated();
     decoders_respect_the_callers_struct_size();
     received_bytes_are_decoded();
     classify_is_total();

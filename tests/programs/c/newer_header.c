@@ -1,6 +1,6 @@
 // Plays a program that was compiled against a later derrno.h, but runs with this library. Its
 // structs have new fields in the reserved bytes and at the end, all of which must read as zero.
-#include <derrno/zookeeper.h>
+#include <derrno/dqlite.h>
 
 #include "check.h"
 
@@ -30,25 +30,24 @@ static __attribute__((noinline)) void soil_the_stack(void) {
 }
 
 int main(void) {
-    const uint8_t no_node[] = {0, 0, 0, 16, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 255, 255, 255, 155};
-    for (size_t len = sizeof no_node - 1; len <= sizeof no_node; len++) {
+    const uint8_t failure[24] = {2, 0, 0, 0, 0, 0, 0, 0, 12}; // with the code 12
+    for (size_t len = sizeof failure - 1; len <= sizeof failure; len++) {
         union {
             struct derrno_decoded known;
             struct newer_decoded newer;
         } out;
         memset(&out, 0x55, sizeof out);
         soil_the_stack();
-        const int result = derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_REPLY, no_node, len,
-                                                   &out.known, sizeof out.newer);
-        CHECK(result == (len < sizeof no_node ? DERRNO_DECODED_INCOMPLETE : DERRNO_DECODED_FAILED));
-        CHECK(out.newer.status.native == (len < sizeof no_node ? 0 : DERRNO_ZOOKEEPER_NONODE));
+        const int result = derrno_decode_dqlite(failure, len, &out.known, sizeof out.newer);
+        CHECK(result == (len < sizeof failure ? DERRNO_DECODED_INCOMPLETE : DERRNO_DECODED_FAILED));
+        CHECK(out.newer.status.native == (len < sizeof failure ? 0 : 12));
         CHECK(out.newer.added_byte == 0 && out.newer.added_half == 0 && out.newer.added_word == 0);
         CHECK(out.newer.appended == 0);
     }
 
     struct newer_row row;
     memset(&row, 0x55, sizeof row);
-    CHECK(derrno_row_at(DERRNO_DOMAIN_ZOOKEEPER, 0, &row.known, sizeof row) && row.appended == 0);
+    CHECK(derrno_row_at(DERRNO_DOMAIN_DQLITE, 0, &row.known, sizeof row) && row.appended == 0);
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;
 }
