@@ -11,7 +11,7 @@ enum { KEYS = 262144, ROUNDS = 21, LOWEST = -200 };
 static int32_t keys[KEYS];
 static struct entry {
     int32_t native;
-    derrno_verdict verdict;
+    uint32_t verdict;
 } entries[1 - LOWEST];
 static size_t count;
 
@@ -32,8 +32,8 @@ static int by_value(const void *a, const void *b) {
         } \
         return sum; \
     }
-PASS(inline_verdict, derrno_zookeeper_classify(key))
-PASS(library_verdict, derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, key)))
+PASS(inline_verdict, derrno_zookeeper_classify(key).bits)
+PASS(library_verdict, derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, key)).bits)
 PASS(searched_verdict,
      ((const struct entry *)bsearch(&key, entries, count, sizeof *entries, by_native))->verdict)
 PASS(library_message, *derrno_message(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, key)))
@@ -61,7 +61,7 @@ int main(void) {
     for (int32_t native = LOWEST; native <= 0; native++) {
         const derrno_verdict verdict =
             derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, native));
-        if (!derrno_is_unlisted(verdict)) entries[count++] = (struct entry){native, verdict};
+        if (!derrno_is_unlisted(verdict)) entries[count++] = (struct entry){native, verdict.bits};
     }
     for (size_t i = 0; i < KEYS; i++) keys[i] = entries[(size_t)rand() % count].native;
     if (inline_verdict() != searched_verdict() || library_verdict() != searched_verdict()) {

@@ -69,9 +69,9 @@ int main(void) {
         struct derrno_status found = {0};
         call_by_name(domain, name, &found);
         sum += (uint32_t)call_format(buffer, sizeof buffer, code) + (uint32_t)found.native +
-               (classify ? classify(native) : 0);
-        sum +=
-            call_classify(code) + inline_floor(native) + bytes(call_name(code), call_message(code));
+               (classify ? classify(native).bits : 0);
+        sum += call_classify(code).bits + inline_floor(native) +
+               bytes(call_name(code), call_message(code));
     }
     printf("%" PRIu32 "\n", sum);
     return 0;

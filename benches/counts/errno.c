@@ -16,7 +16,7 @@ __attribute__((naked)) static void leave(__attribute__((unused)) int status) {
 void _start(void) {
     int wrong = derrno_kind(derrno_errno_classify(ETIMEDOUT)) != DERRNO_KIND_TIMEOUT;
     for (int error = -200; error <= 200; error++) {
-        wrong |= measured_inline(error) != measured_call(error);
+        wrong |= measured_inline(error).bits != measured_call(error).bits;
     }
     leave(wrong);
 }

@@ -16,7 +16,7 @@ static struct derrno_status exec(struct client *client, const char *sql) {
 // A failing leader can send a code that advises against a retry, but only a resend ends the doubt.
 static void report(struct derrno_retry *retry, struct derrno_status status) {
     struct derrno_attempt attempt = {.status = status};
-    if (derrno_in_doubt(derrno_classify(status))) attempt.verdict = DERRNO_VERDICT_CONNECTION_LOST;
+    if (derrno_in_doubt(derrno_classify(status))) attempt.advice = DERRNO_ADVICE_RECONNECT;
     derrno_retry_report_attempt(retry, attempt);
 }
 

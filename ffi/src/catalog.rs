@@ -143,11 +143,11 @@ pub extern "C" fn derrno_to_errno(status: derrno_status) -> c_int {
 /// Returns the closest gRPC status, from 0 to 16. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_grpc(verdict: derrno_verdict) -> c_int {
-    Verdict::from_bits(verdict).kind().grpc().number().into()
+    Verdict::from(verdict).kind().grpc().number().into()
 }
 
 /// Returns the closest HTTP status, such as 404. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_http(verdict: derrno_verdict) -> c_int {
-    Verdict::from_bits(verdict).kind().to_http().into()
+    Verdict::from(verdict).kind().to_http().into()
 }

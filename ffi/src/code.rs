@@ -1,14 +1,35 @@
 //! Statuses and their verdicts.
 
-use core::ffi::{c_char, c_int};
+use core::ffi::{c_char, c_int, c_uint};
 
 use derrno::{Domain, Lost, Operation, Status, Verdict};
 
 use crate::pointer::bytes;
 
-/// The classification of a status, packed into 32 bits. Read it with derrno_in_doubt(),
-/// derrno_may_retry() and the other accessors.
-pub type derrno_verdict = u32;
+/// The classification of a status. Read it with derrno_in_doubt(), derrno_may_retry() and the other
+/// accessors. It is a struct so that an outcome or an error number cannot be passed in its place.
+#[repr(C)]
+#[derive(Clone, Copy)]
+pub struct derrno_verdict {
+    /// The fields, packed in the same way in every language.
+    pub bits: u32,
+}
+
+impl From<Verdict> for derrno_verdict {
+    #[inline]
+    fn from(verdict: Verdict) -> derrno_verdict {
+        derrno_verdict {
+            bits: verdict.bits(),
+        }
+    }
+}
+
+impl From<derrno_verdict> for Verdict {
+    #[inline]
+    fn from(verdict: derrno_verdict) -> Verdict {
+        Verdict::from_bits(verdict.bits)
+    }
+}
 
 /// The result of a call: a code, which identifies the error, with its context and facts. The
 /// derrno_from_*() functions create statuses, and DERRNO_IS() compares one with a constant. A
@@ -59,7 +80,7 @@ pub extern "C" fn derrno_classify(status: derrno_status) -> derrno_verdict {
         // `min` does not change the value, but lets the compiler eliminate the range check inside
         // the lookup.
         let domain = Domain::new(place.min(LAST_DOMAIN) as u8);
-        derrno::internal::classify(domain, status.native).bits()
+        derrno::internal::classify(domain, status.native).into()
     } else {
         classify_slowly(status)
     }
@@ -73,7 +94,7 @@ const LAST_DOMAIN: u32 = match Domain::ALL.last() {
 
 #[inline(never)]
 extern "C" fn classify_slowly(status: derrno_status) -> derrno_verdict {
-    Status::from(status).verdict().bits()
+    Status::from(status).verdict().into()
 }
 
 /// Returns whether the retry loop would make another attempt if this were the verdict of the first
@@ -86,14 +107,14 @@ extern "C" fn classify_slowly(status: derrno_status) -> derrno_verdict {
 pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, operation: c_int) -> bool {
     // Zero is an invalid operation too.
     let bits = u16::try_from(operation).unwrap_or(0);
-    Verdict::from_bits(verdict).may_retry(Operation::from_bits(bits))
+    Verdict::from(verdict).may_retry(Operation::from_bits(bits))
 }
 
 /// Returns whether the resource `lost` is `other` or a larger one. Both are DERRNO_LOST_* values,
 /// whose numbers are not ordered. An unknown value includes every known one.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_lost_includes(lost: u8, other: u8) -> bool {
-    let from_number = |number: u8| Lost::from_number(number.min(Lost::MASK));
+pub extern "C" fn derrno_lost_includes(lost: c_uint, other: c_uint) -> bool {
+    let from_number = |number: c_uint| Lost::from_number(number.min(Lost::MASK.into()) as u8);
     from_number(lost).includes(from_number(other))
 }
 

@@ -1,6 +1,6 @@
 //! Names and messages.
 
-use core::ffi::c_char;
+use core::ffi::{c_char, c_uint};
 
 use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Status, Verdict};
 
@@ -31,7 +31,7 @@ pub extern "C" fn derrno_message(status: derrno_status) -> *const c_char {
 /// "Nothing was written, unless a client or proxy sent the request twice."
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_doubt_message(verdict: derrno_verdict) -> *const c_char {
-    c_str(Verdict::from_bits(verdict).doubt().sentence_with_nul())
+    c_str(Verdict::from(verdict).doubt().sentence_with_nul())
 }
 
 /// Formats a status, for example as "zookeeper:-101 NONODE" or "errno:111@1+not_sent ECONNREFUSED".
@@ -64,57 +64,57 @@ pub extern "C" fn derrno_domain_name(domain: u8) -> *const c_char {
 /// Returns the name of a kind, such as "not_found". This function and the next five return
 /// "unknown" for an unknown number.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_kind_name(kind: u8) -> *const c_char {
-    c_str(Kind::from_number(kind).name_with_nul())
+pub extern "C" fn derrno_kind_name(kind: c_uint) -> *const c_char {
+    c_str(Kind::from_number(kind.try_into().unwrap_or(u8::MAX)).name_with_nul())
 }
 
 /// Returns the name of an advice value, such as "backoff".
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_advice_name(advice: u8) -> *const c_char {
-    c_str(if advice > Advice::MASK {
+pub extern "C" fn derrno_advice_name(advice: c_uint) -> *const c_char {
+    c_str(if advice > Advice::MASK.into() {
         "unknown\0"
     } else {
-        Advice::from_number(advice).name_with_nul()
+        Advice::from_number(advice as u8).name_with_nul()
     })
 }
 
 /// Returns the name of an effect, such as "maybe_applied".
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_effect_name(effect: u8) -> *const c_char {
+pub extern "C" fn derrno_effect_name(effect: c_uint) -> *const c_char {
     c_str(if effect > 3 {
         "unknown\0"
     } else {
-        Effect::from_number(effect).name_with_nul()
+        Effect::from_number(effect as u8).name_with_nul()
     })
 }
 
 /// Returns the name of a severity, such as "warning".
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_severity_name(severity: u8) -> *const c_char {
+pub extern "C" fn derrno_severity_name(severity: c_uint) -> *const c_char {
     c_str(if severity > 3 {
         "unknown\0"
     } else {
-        Severity::from_number(severity).name_with_nul()
+        Severity::from_number(severity as u8).name_with_nul()
     })
 }
 
 /// Returns the name of an origin, such as "server".
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_origin_name(origin: u8) -> *const c_char {
-    c_str(if origin > Origin::MASK {
+pub extern "C" fn derrno_origin_name(origin: c_uint) -> *const c_char {
+    c_str(if origin > Origin::MASK.into() {
         "unknown\0"
     } else {
-        Origin::from_number(origin).name_with_nul()
+        Origin::from_number(origin as u8).name_with_nul()
     })
 }
 
 /// Returns the name of a DERRNO_LOST_* value, such as "session".
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_lost_name(lost: u8) -> *const c_char {
-    c_str(if lost > Lost::MASK {
+pub extern "C" fn derrno_lost_name(lost: c_uint) -> *const c_char {
+    c_str(if lost > Lost::MASK.into() {
         "unknown\0"
     } else {
-        Lost::from_number(lost).name_with_nul()
+        Lost::from_number(lost as u8).name_with_nul()
     })
 }
 

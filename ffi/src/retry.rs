@@ -7,9 +7,10 @@
 use core::ffi::c_char;
 use core::mem::MaybeUninit;
 
-use derrno::retry::{Budget, Failure, Options, Request, Step, Verification, retry_after};
-use derrno::{Domain, Facts, Kind, Operation, Status, Verdict};
+use derrno::retry::{Budget, Failure, Options, Outcome, Request, Step, Verification, retry_after};
+use derrno::{Domain, Effect, Facts, Kind, Operation, Status, Verdict};
 
+use crate::code::derrno_verdict;
 use crate::pointer::bytes;
 
 // Special results of `derrno_request_poll`. Any other result is a delay of 1 to `i32::MAX`
@@ -84,7 +85,7 @@ pub extern "C" fn derrno_request_report_success(request: &mut Request, budget: O
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_request_report_failure(
     request: &mut Request,
-    verdict: u32,
+    verdict: derrno_verdict,
     facts: u16,
     retry_after_ms: u32,
     unsent: bool,
@@ -94,7 +95,7 @@ pub extern "C" fn derrno_request_report_failure(
 ) {
     // Of the status, the state machine needs only the facts.
     let status = Status::new(Domain::new(0), 0).with_facts(Facts::from_bits(facts));
-    let mut failure = Failure::with_verdict(status, Verdict::from_bits(verdict));
+    let mut failure = Failure::with_verdict(status, verdict.into());
     (failure.retry_after_ms, failure.unsent) = (retry_after_ms, unsent);
     request.report_failure(&failure, budget, now, random);
 }
@@ -104,14 +105,14 @@ pub extern "C" fn derrno_request_report_failure(
 pub extern "C" fn derrno_request_report_verification(
     request: &mut Request,
     result: u32,
-    error: u32,
+    error: derrno_verdict,
     now: u32,
     random: u32,
 ) {
     let result = match result {
         FOUND => Ok(Verification::Found(())),
         RULED_OUT => Ok(Verification::RuledOut),
-        UNREACHABLE => Err(Verdict::from_bits(error)),
+        UNREACHABLE => Err(error.into()),
         NOT_FOUND => Ok(Verification::NotFound),
         _ => Err(Verdict::from_kind(Kind::UNKNOWN)),
     };
@@ -130,10 +131,15 @@ pub extern "C" fn derrno_request_cancel(request: &mut Request) {
     request.cancel();
 }
 
-/// See [`Request::outcome`].
+/// See [`Request::outcome`]. Returns the number of the effect that means the same.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_request_outcome(request: &Request) -> u8 {
-    request.outcome() as u8
+    let effect = match request.outcome() {
+        Outcome::Done => Effect::APPLIED,
+        Outcome::Failed => Effect::NOT_APPLIED,
+        Outcome::InDoubt => Effect::MAYBE_APPLIED,
+    };
+    effect.number()
 }
 
 /// See [`Request::doubt`].

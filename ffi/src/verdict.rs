@@ -3,6 +3,8 @@
 //! derrno.h defines each of them as a `static inline` function of the same name
 //! (ffi/templates/inline.h).
 
+use core::ffi::c_uint;
+
 use derrno::{Status, Verdict};
 
 use crate::code::{derrno_status, derrno_verdict};
@@ -13,28 +15,28 @@ macro_rules! accessors {
         #[unsafe(no_mangle)]
         pub extern "C" fn $name(word: $word) -> $type {
             let read: fn($of) -> $type = $read;
-            read($of::from_bits(word))
+            read(word.into())
         }
     )* };
 }
 
 accessors! { derrno_verdict as Verdict:
     /// What happened.
-    derrno_kind -> u8 { |verdict| verdict.kind().number() }
+    derrno_kind -> c_uint { |verdict| verdict.kind().number().into() }
     /// What the caller should do.
-    derrno_advice -> u8 { |verdict| verdict.advice().number() }
+    derrno_advice -> c_uint { |verdict| verdict.advice().number().into() }
     /// Whether a mutating request was applied.
-    derrno_effect -> u8 { |verdict| verdict.effect().number() }
+    derrno_effect -> c_uint { |verdict| verdict.effect().number().into() }
     /// Whether a write may have been applied.
     derrno_in_doubt -> bool { Verdict::in_doubt }
     /// Why a write is in doubt.
     derrno_doubt -> u8 { |verdict| verdict.doubt().bits() }
     /// How severe the error is.
-    derrno_severity -> u8 { |verdict| verdict.severity().number() }
+    derrno_severity -> c_uint { |verdict| verdict.severity().number().into() }
     /// Which component reported the error.
-    derrno_origin -> u8 { |verdict| verdict.origin().number() }
+    derrno_origin -> c_uint { |verdict| verdict.origin().number().into() }
     /// What the error invalidated.
-    derrno_lost -> u8 { |verdict| verdict.lost().number() }
+    derrno_lost -> c_uint { |verdict| verdict.lost().number().into() }
     /// Whether the code is not in the table.
     derrno_is_unlisted -> bool { Verdict::is_unlisted }
     /// Whether the code is a success.

@@ -10,3 +10,11 @@
 // A context is one byte, so an HTTP error status is stored with an offset.
 #define DERRNO_HTTP_STATUS_OFFSET @OFFSET@
 #define DERRNO_FIRST_HTTP_STATUS_ @FIRST_STATUS@
+
+// Each field of a verdict has its own enum, so that compilers warn about a comparison with a
+// constant of another field, or with an outcome. A later version may add values.
+#ifdef __cplusplus
+#define DERRNO_OPEN_ENUM_ : unsigned
+#else
+#define DERRNO_OPEN_ENUM_
+#endif

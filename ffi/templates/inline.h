@@ -1,11 +1,13 @@
 #ifdef __cplusplus
 #define DERRNO_CAST(type, value) static_cast<type>(value)
 #define DERRNO_CONTEXT_(domain, number) (derrno_context{domain, number})
+#define DERRNO_VERDICT_(bits) (derrno_verdict{bits})
 #define DERRNO_NULL_ nullptr
 extern "C" {
 #else
 #define DERRNO_CAST(type, value) ((type)(value))
 #define DERRNO_CONTEXT_(domain, number) ((struct derrno_context){domain, number})
+#define DERRNO_VERDICT_(bits) ((derrno_verdict){bits})
 #define DERRNO_NULL_ NULL
 #endif
 
@@ -85,27 +87,34 @@ static inline struct derrno_context derrno_context_of(uint8_t domain, int32_t nu
 #define DERRNO_ORIGIN_BITS_ 0x000f0000u
 #define DERRNO_LOST_BITS_ 0x00f00000u
 #define DERRNO_DOUBT_BITS_ 0x0f000000u
-#define DERRNO_LOWEST_(bits) ((bits) & (~(bits) + 1u))
-#define DERRNO_GET_(v, bits) DERRNO_CAST(uint8_t, ((v) & (bits)) / DERRNO_LOWEST_(bits))
-#define DERRNO_SET_(v, bits, value) \
-    (((v) & ~DERRNO_CAST(uint32_t, bits)) | DERRNO_CAST(uint32_t, value) * DERRNO_LOWEST_(bits))
+#define DERRNO_LOWEST_(mask) ((mask) & (~(mask) + 1u))
+#define DERRNO_GET_(v, mask) DERRNO_CAST(uint8_t, ((v).bits & (mask)) / DERRNO_LOWEST_(mask))
+#define DERRNO_SET_(v, mask, value) \
+    DERRNO_VERDICT_(((v).bits & ~DERRNO_CAST(uint32_t, mask)) | \
+                    DERRNO_CAST(uint32_t, value) * DERRNO_LOWEST_(mask))
+// This also forgets the reasons for doubt.
+#define DERRNO_WITH_EFFECT_(v, effect) \
+    DERRNO_SET_(v, DERRNO_EFFECT_BITS_ | DERRNO_DOUBT_BITS_, effect)
 
-// Accessors for the fields of a verdict. Each returns one of the constants above, such as a
-// DERRNO_KIND_* value.
-static inline uint8_t derrno_kind(derrno_verdict v) { return DERRNO_GET_(v, DERRNO_KIND_BITS_); }
-static inline uint8_t derrno_advice(derrno_verdict v) {
-    return DERRNO_GET_(v, DERRNO_ADVICE_BITS_);
+// Accessors for the fields of a verdict.
+static inline enum derrno_kind derrno_kind(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_kind, DERRNO_GET_(v, DERRNO_KIND_BITS_));
 }
-static inline uint8_t derrno_effect(derrno_verdict v) {
-    return DERRNO_GET_(v, DERRNO_EFFECT_BITS_);
+static inline enum derrno_advice derrno_advice(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_advice, DERRNO_GET_(v, DERRNO_ADVICE_BITS_));
 }
-static inline uint8_t derrno_severity(derrno_verdict v) {
-    return DERRNO_GET_(v, DERRNO_SEVERITY_BITS_);
+static inline enum derrno_effect derrno_effect(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_effect, DERRNO_GET_(v, DERRNO_EFFECT_BITS_));
 }
-static inline uint8_t derrno_origin(derrno_verdict v) {
-    return DERRNO_GET_(v, DERRNO_ORIGIN_BITS_);
+static inline enum derrno_severity derrno_severity(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_severity, DERRNO_GET_(v, DERRNO_SEVERITY_BITS_));
 }
-static inline uint8_t derrno_lost(derrno_verdict v) { return DERRNO_GET_(v, DERRNO_LOST_BITS_); }
+static inline enum derrno_origin derrno_origin(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_origin, DERRNO_GET_(v, DERRNO_ORIGIN_BITS_));
+}
+static inline enum derrno_lost derrno_lost(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_lost, DERRNO_GET_(v, DERRNO_LOST_BITS_));
+}
 
 // Returns whether a failed write may have been applied. This describes one attempt; after several,
 // an earlier one may still be in doubt.
@@ -117,27 +126,18 @@ static inline bool derrno_in_doubt(derrno_verdict v) {
 // effect is DERRNO_EFFECT_MAYBE_APPLIED. derrno_doubt_message() states them in a sentence.
 static inline uint8_t derrno_doubt(derrno_verdict v) {
     if (!derrno_in_doubt(v)) return 0;
-    if (!(v & DERRNO_DOUBT_BITS_)) return DERRNO_DOUBT_UNKNOWN;
+    if (!(v.bits & DERRNO_DOUBT_BITS_)) return DERRNO_DOUBT_UNKNOWN;
     return DERRNO_GET_(v, DERRNO_DOUBT_BITS_);
 }
-
-// These macros return a copy of a verdict with one field replaced. Use them when you have more
-// information than the code provides. DERRNO_WITH_EFFECT() also forgets the reasons for doubt.
-#define DERRNO_WITH_ADVICE(v, advice) DERRNO_SET_(v, DERRNO_ADVICE_BITS_, advice)
-#define DERRNO_WITH_EFFECT(v, effect) \
-    DERRNO_SET_(v, DERRNO_EFFECT_BITS_ | DERRNO_DOUBT_BITS_, effect)
-#define DERRNO_WITH_SEVERITY(v, severity) DERRNO_SET_(v, DERRNO_SEVERITY_BITS_, severity)
-#define DERRNO_WITH_ORIGIN(v, origin) DERRNO_SET_(v, DERRNO_ORIGIN_BITS_, origin)
-#define DERRNO_WITH_LOST(v, lost) DERRNO_SET_(v, DERRNO_LOST_BITS_, lost)
 
 // Returns whether the code is unlisted, that is, missing from derrno's tables. The other fields
 // then contain the domain's fallback verdict, whose kind is never DERRNO_KIND_OK.
 #define DERRNO_UNLISTED 0x80000000u
-static inline bool derrno_is_unlisted(derrno_verdict v) { return (v & DERRNO_UNLISTED) != 0; }
+static inline bool derrno_is_unlisted(derrno_verdict v) { return (v.bits & DERRNO_UNLISTED) != 0; }
 
 // Returns whether the code is a success. An unlisted code is never a success.
 static inline bool derrno_is_ok(derrno_verdict v) {
-    return (v & (DERRNO_UNLISTED | DERRNO_KIND_BITS_)) == 0;
+    return (v.bits & (DERRNO_UNLISTED | DERRNO_KIND_BITS_)) == 0;
 }
 
 // Returns whether the call succeeded.
@@ -145,19 +145,11 @@ static inline bool derrno_succeeded(struct derrno_status status) {
     return derrno_is_ok(derrno_classify(status));
 }
 
-// An operation is an int and a verdict is not, so swapping the two does not compile. In C99, the
-// result is then false.
-#ifdef __cplusplus
-extern "C++" bool (derrno_may_retry) (int, int) = delete; // parentheses: not a linked function
-#elif defined __STDC_VERSION__ && __STDC_VERSION__ >= 201112L
-#define derrno_may_retry(v, operation) \
-    _Generic((v), int: "pass the verdict first", default: derrno_may_retry)(v, operation)
-#endif
-
 // Internal, for lookups: marks a verdict as the fallback for an unlisted code, which is never a
 // success.
 static inline derrno_verdict derrno_into_unlisted_(derrno_verdict v) {
-    return (derrno_kind(v) == DERRNO_KIND_OK ? DERRNO_VERDICT_UNKNOWN : v) | DERRNO_UNLISTED;
+    v.bits = (derrno_kind(v) == DERRNO_KIND_OK ? DERRNO_UNKNOWN_BITS_ : v.bits) | DERRNO_UNLISTED;
+    return v;
 }
 
 // Internal, for adapters: returns the status of a call that is known to have failed. If `status`
@@ -169,6 +161,11 @@ static inline struct derrno_status derrno_failure_(struct derrno_status status) 
 
 #ifdef __cplusplus
 }
+#endif
+
+// In C, an enumerator is an int, and Clang warns about a mix-up only if both sides are enums.
+#if defined __clang__ && !defined __cplusplus
+@TYPED_CONSTANTS@
 #endif
 
 #endif

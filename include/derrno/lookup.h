@@ -11,7 +11,7 @@
 // `low`, followed by the verdict for all other numbers. Only the bits in `mask` select the entry.
 // If a number's verdict differs from its entry in `dense`, the verdict is stored in `sparse`.
 struct derrno_index_ {
-    const derrno_verdict *dense;
+    const uint32_t *dense;
     const uint64_t *sparse; // a hash table of number << 33 | verdict
     int32_t low, mask;
     uint32_t factor;
@@ -37,15 +37,16 @@ static inline derrno_verdict derrno_dense_(const struct derrno_index_ *table, in
                    outside = table->outside;
     const uint32_t clamped =
         slot < outside ? slot : outside; // GCC needs two more instructions without this variable
-    return table->dense[clamped] | DERRNO_CAST(uint32_t, (native & table->mask) != native) << 31;
+    const uint32_t is_unlisted = (native & table->mask) != native;
+    return DERRNO_VERDICT_(table->dense[clamped] | is_unlisted << 31);
 }
 
 // Returns the entry's verdict if the entry belongs to `native`, and otherwise `dense`. The xor
 // clears the high bits of a matching entry, which makes it the smaller of the two.
 static inline derrno_verdict derrno_choose_(uint64_t entry, int32_t native, derrno_verdict dense) {
     const uint64_t sparse = entry ^ DERRNO_CAST(uint64_t, native) << 33,
-                   other = dense | DERRNO_CAST(uint64_t, 1) << 32;
-    return DERRNO_CAST(derrno_verdict, sparse < other ? sparse : other);
+                   other = dense.bits | DERRNO_CAST(uint64_t, 1) << 32;
+    return DERRNO_VERDICT_(DERRNO_CAST(uint32_t, sparse < other ? sparse : other));
 }
 
 static inline derrno_verdict derrno_sparse_(const struct derrno_index_ *table, int32_t native) {

@@ -32,18 +32,23 @@
 #endif
 
 // Whether a request was applied. Always compare an outcome with one of these constants, because
-// none of them is zero.
+// none of them is zero. Each has the number of the effect that means the same.
 #ifdef __cplusplus
-enum class derrno_outcome { done = 1, failed, in_doubt };
-constexpr derrno_outcome DERRNO_DONE = derrno_outcome::done;
+enum class derrno_outcome { failed = 1, in_doubt, done };
 constexpr derrno_outcome DERRNO_FAILED = derrno_outcome::failed;
 constexpr derrno_outcome DERRNO_IN_DOUBT = derrno_outcome::in_doubt;
+constexpr derrno_outcome DERRNO_DONE = derrno_outcome::done;
 #else
 enum derrno_outcome {
-    DERRNO_DONE = 1, // The request was applied.
-    DERRNO_FAILED,   // The request was not applied, and never will be.
-    DERRNO_IN_DOUBT  // The request may have been applied, or may still be.
+    DERRNO_FAILED = 1, // The request was not applied, and never will be.
+    DERRNO_IN_DOUBT,   // The request may have been applied, or may still be.
+    DERRNO_DONE        // The request was applied.
 };
+#ifdef __clang__ // as for the fields of a verdict
+#define DERRNO_FAILED ((enum derrno_outcome)1)
+#define DERRNO_IN_DOUBT ((enum derrno_outcome)2)
+#define DERRNO_DONE ((enum derrno_outcome)3)
+#endif
 #endif
 
 // A timeout or deduplication window that never expires.
@@ -107,9 +112,10 @@ struct derrno_attempt {
     uint32_t retry_after_ms;
     // See derrno_retry_report_unsent().
     bool unsent;
-    // The verdict to act on, if you know more than the code shows. It cannot turn a failure into a
-    // success, and a listed code keeps its doubt, which only facts and `unsent` clear.
-    derrno_verdict verdict;
+    // Replaces the advice of an error, and nothing else, so the error keeps its doubt. It has no
+    // effect on a success, and an unlisted code is still not retried. DERRNO_ADVICE_NONE, which is
+    // zero, and DERRNO_ADVICE_CONTINUE keep the error's own advice.
+    enum derrno_advice advice;
 };
 
 // The state of one request. Do not copy it: a failure that is reported to a copy is lost.
@@ -193,16 +199,13 @@ static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t leng
 //         .status = status, .retry_after_ms = derrno_retry_after_http(value, len)});
 static inline void derrno_retry_report_attempt(struct derrno_retry *retry,
                                                struct derrno_attempt attempt) {
-    const derrno_verdict own = derrno_classify(attempt.status);
-    derrno_verdict verdict = attempt.verdict ? attempt.verdict : own;
-    if (attempt.verdict && derrno_in_doubt(own) && !derrno_is_unlisted(own)) {
-        const uint8_t doubt = derrno_doubt(own) | derrno_doubt(verdict);
-        verdict = DERRNO_WITH_EFFECT(verdict, DERRNO_EFFECT_MAYBE_APPLIED);
-        if (doubt < DERRNO_DOUBT_UNKNOWN) verdict = DERRNO_SET_(verdict, DERRNO_DOUBT_BITS_, doubt);
-    }
-    if (derrno_is_ok(own) && derrno_is_ok(verdict) && !attempt.unsent) {
+    derrno_verdict verdict = derrno_classify(attempt.status);
+    if (derrno_is_ok(verdict) && !attempt.unsent) {
         derrno_request_report_success(&retry->request_, retry->budget_);
     } else {
+        if (attempt.advice != DERRNO_ADVICE_NONE && attempt.advice < DERRNO_ADVICE_CONTINUE) {
+            verdict = DERRNO_SET_(verdict, DERRNO_ADVICE_BITS_, attempt.advice);
+        }
         derrno_request_report_failure(&retry->request_, verdict, attempt.status.facts,
                                       attempt.retry_after_ms, attempt.unsent, retry->budget_,
                                       derrno_port_now_(), derrno_port_random_());
@@ -215,7 +218,7 @@ static inline void derrno_retry_report_attempt(struct derrno_retry *retry,
 // Records the result of an attempt. Call it exactly once for each attempt, including a successful
 // one. A missing or extra report stops the request in doubt, with DERRNO_STOP_MISUSE.
 static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_status status) {
-    const struct derrno_attempt attempt = {status, 0, false, 0};
+    const struct derrno_attempt attempt = {status, 0, false, DERRNO_ADVICE_NONE};
     derrno_retry_report_attempt(retry, attempt);
 }
 
@@ -223,7 +226,7 @@ static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno
 // example while connecting. The attempt is treated as not applied, regardless of the code.
 static inline void derrno_retry_report_unsent(struct derrno_retry *retry,
                                               struct derrno_status status) {
-    const struct derrno_attempt attempt = {status, 0, true, 0};
+    const struct derrno_attempt attempt = {status, 0, true, DERRNO_ADVICE_NONE};
     derrno_retry_report_attempt(retry, attempt);
 }
 
@@ -231,8 +234,8 @@ static inline void derrno_retry_report_unsent(struct derrno_retry *retry,
 static inline void derrno_retry_report_verification(struct derrno_retry *retry,
                                                     enum derrno_verification result) {
     derrno_request_report_verification(&retry->request_, DERRNO_CAST(uint32_t, result),
-                                       DERRNO_VERDICT_CONNECTION_LOST, derrno_port_now_(),
-                                       derrno_port_random_());
+                                       DERRNO_VERDICT_(DERRNO_CONNECTION_LOST_BITS_),
+                                       derrno_port_now_(), derrno_port_random_());
     retry->awaiting_report_ = false;
 }
 
@@ -354,10 +357,10 @@ static inline bool derrno_retry_next_(struct derrno_retry *retry) {
 
 // --- Before an attempt or a verification ---------------------------------------------------------
 
-// Returns the DERRNO_LOST_* value for the resource that must be replaced first. The loop does not
-// reconnect, so you must do that unless the client library does it by itself.
-static inline uint8_t derrno_retry_lost(const struct derrno_retry *retry) {
-    return derrno_request_lost(&retry->request_);
+// Returns the resource that must be replaced first. The loop does not reconnect, so you must do
+// that unless the client library does it by itself.
+static inline enum derrno_lost derrno_retry_lost(const struct derrno_retry *retry) {
+    return DERRNO_CAST(enum derrno_lost, derrno_request_lost(&retry->request_));
 }
 
 // Returns whether to look up the leader first, because the server said that it is not the leader,
@@ -459,7 +462,8 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
     }
     // For an unknown reason, the sentence would only repeat "in doubt".
     if (doubt != 0 && !(doubt & DERRNO_DOUBT_UNKNOWN)) {
-        const derrno_verdict v = DERRNO_SET_(DERRNO_VERDICT_UNKNOWN, DERRNO_DOUBT_BITS_, doubt);
+        const derrno_verdict v =
+            DERRNO_SET_(DERRNO_VERDICT_(DERRNO_UNKNOWN_BITS_), DERRNO_DOUBT_BITS_, doubt);
         length = derrno_retry_append_(buffer, size, length, ". ");
         length = derrno_retry_append_(buffer, size, length, derrno_doubt_message(v));
     }

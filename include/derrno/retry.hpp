@@ -66,9 +66,6 @@ public:
         options_.timeout_ms = timeout.count;
         options_.operation = operation;
     }
-    template <class Rep, class Period>
-    retry_options(std::chrono::duration<Rep, Period> timeout) noexcept
-        : retry_options(timeout, DERRNO_OP_SINGLE_WRITE) {}
     retry_options(detail::milliseconds timeout, int operation, budget &shared) noexcept
         : retry_options(timeout, operation) {
         options_.budget = shared.get();
@@ -118,7 +115,7 @@ private:
 // which converts implicitly to this type. The setters return a modified copy.
 class DERRNO_NODISCARD_ attempt {
 public:
-    attempt(::derrno_status status) noexcept : attempt_{status, 0, false, 0} {}
+    attempt(::derrno_status status) noexcept : attempt_{status, 0, false, DERRNO_ADVICE_NONE} {}
 
     attempt unsent() const noexcept {
         attempt copy = *this;
@@ -130,9 +127,9 @@ public:
         copy.attempt_.retry_after_ms = ms;
         return copy;
     }
-    attempt verdict(::derrno_verdict classified) const noexcept {
+    attempt advice(enum ::derrno_advice replacement) const noexcept {
         attempt copy = *this;
-        copy.attempt_.verdict = classified;
+        copy.attempt_.advice = replacement;
         return copy;
     }
 
@@ -150,7 +147,7 @@ class DERRNO_NODISCARD_ retry_state {
 public:
     explicit retry_state(const ::derrno_retry &state) noexcept : state_(state) {}
 
-    std::uint8_t lost() const noexcept { return ::derrno_retry_lost(&state_); }
+    enum ::derrno_lost lost() const noexcept { return ::derrno_retry_lost(&state_); }
     bool lost_leader() const noexcept { return ::derrno_retry_lost_leader(&state_); }
     std::uint32_t attempts() const noexcept { return ::derrno_retry_attempts(&state_); }
 

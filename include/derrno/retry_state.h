@@ -123,7 +123,7 @@ void derrno_request_report_verification(struct derrno_request *request, uint32_t
 // Stops the request in doubt with DERRNO_STOP_MISUSE, even if it has already succeeded.
 void derrno_request_report_misuse(struct derrno_request *request);
 void derrno_request_cancel(struct derrno_request *request);
-// Returns 1 for done, 2 for failed and 3 for in doubt, as in enum derrno_outcome.
+// Returns an enum derrno_outcome.
 uint8_t derrno_request_outcome(const struct derrno_request *request);
 // Returns the DERRNO_DOUBT_* reasons of all attempts.
 uint8_t derrno_request_doubt(const struct derrno_request *request);

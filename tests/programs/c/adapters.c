@@ -10,7 +10,9 @@
 
 #include "check.h"
 
-static uint8_t effect(struct derrno_status code) { return derrno_effect(derrno_classify(code)); }
+static enum derrno_effect effect(struct derrno_status code) {
+    return derrno_effect(derrno_classify(code));
+}
 
 static void any_client(void) {
     const struct derrno_status zeroed = {0};

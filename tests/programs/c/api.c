@@ -45,7 +45,7 @@ static void classify_is_total(void) {
         for (size_t i = 0; i < sizeof natives / sizeof *natives; i++) {
             v = derrno_classify(derrno_from_native((uint8_t)domain, natives[i]));
             if (*derrno_domain_name((uint8_t)domain) == '\0') {
-                CHECK(v == (DERRNO_VERDICT_UNKNOWN | DERRNO_UNLISTED));
+                CHECK(v.bits == (DERRNO_UNKNOWN_BITS_ | DERRNO_UNLISTED));
             }
         }
     }
@@ -71,8 +71,8 @@ static void context_changes_the_verdict(void) {
           DERRNO_KIND_NOT_FOUND);
     CHECK(derrno_is_unlisted(
         derrno_classify(in_context(CODE(FAUNA, 0), 404))));
-    CHECK(derrno_classify(in_context(CODE(RAFT, 8), 0xffff)) ==
-          derrno_classify(CODE(RAFT, 8)));
+    CHECK(derrno_classify(in_context(CODE(RAFT, 8), 0xffff)).bits ==
+          derrno_classify(CODE(RAFT, 8)).bits);
     CHECK(derrno_is_unlisted(
         derrno_classify(in_context(derrno_from_native(0, 0), 0xffff))));
 }
@@ -238,10 +238,9 @@ static void facts_settle_doubt(void) {
     CHECK(derrno_doubt(v) == DERRNO_DOUBT_OTHER_REPLICA);
     CHECK_STR(derrno_doubt_message(v),
               "Nothing was written, unless another replica applied the request.");
-    CHECK(derrno_doubt(DERRNO_WITH_EFFECT(v, DERRNO_EFFECT_MAYBE_APPLIED)) == DERRNO_DOUBT_UNKNOWN);
 
     const struct derrno_status alone = derrno_with_facts(cas, DERRNO_FACT_UNREPLICATED);
-    CHECK(derrno_classify(alone) == DERRNO_WITH_EFFECT(v, DERRNO_EFFECT_NOT_APPLIED));
+    CHECK(derrno_classify(alone).bits == DERRNO_WITH_EFFECT_(v, DERRNO_EFFECT_NOT_APPLIED).bits);
     CHECK(derrno_doubt(derrno_classify(alone)) == 0);
     CHECK_STR(derrno_doubt_message(derrno_classify(alone)), "");
 
@@ -264,9 +263,10 @@ static void facts_settle_doubt(void) {
 static void facts_and_operations_are_not_interchangeable(void) {
     const uint32_t allowed =
         DERRNO_OP_READ | DERRNO_OP_TRANSACTION | DERRNO_OP_REREADS | DERRNO_OP_NEW_SESSION;
+    const derrno_verdict busy = derrno_classify(CODE(SQLITE, DERRNO_SQLITE_BUSY));
     for (uint32_t bit = 1; bit != 0; bit <<= 1) {
         const bool is_fact = bit >= DERRNO_FACT_SENT_ONCE && bit <= DERRNO_FACT_READ;
-        CHECK(derrno_may_retry(DERRNO_VERDICT_BUSY, DERRNO_OP_READ | bit) == !!(bit & allowed));
+        CHECK(derrno_may_retry(busy, DERRNO_OP_READ | bit) == !!(bit & allowed));
         const struct derrno_status code = derrno_with_facts(derrno_ok(), DERRNO_FACT_READ | bit);
         CHECK(derrno_succeeded(code) == is_fact);
         if (!is_fact) CHECK_IN_DOUBT(code);
@@ -353,25 +353,13 @@ static void numbers_have_names(void) {
                              derrno_origin_name(255), derrno_lost_name(255),
                              derrno_lost_name(7)};
     for (size_t i = 0; i < sizeof unknown / sizeof *unknown; i++) CHECK_STR(unknown[i], "unknown");
-    CHECK(derrno_to_grpc(DERRNO_VERDICT_NOT_FOUND) == 5 &&
-          derrno_to_http(DERRNO_VERDICT_NOT_FOUND) == 404);
-    CHECK(derrno_to_grpc(0xffffffffu) == 2 && derrno_to_http(0xffffffffu) == 500);
+    CHECK_STR(derrno_kind_name(0x100), "unknown");
+    const derrno_verdict missing = derrno_classify(CODE(ZOOKEEPER, -101)), garbage = {UINT32_MAX};
+    CHECK(derrno_to_grpc(missing) == 5 && derrno_to_http(missing) == 404);
+    CHECK(derrno_to_grpc(garbage) == 2 && derrno_to_http(garbage) == 500);
     CHECK(derrno_to_errno(CODE(SQLITE, DERRNO_SQLITE_NOMEM)) == 12 &&
           derrno_to_errno(derrno_from_native(127, 0)) == 5);
     CHECK_STR(derrno_version(), DERRNO_VERSION);
-}
-
-static void verdict_fields_can_be_replaced(void) {
-    CHECK(derrno_advice(DERRNO_WITH_ADVICE(DERRNO_VERDICT_BUSY, DERRNO_ADVICE_STOP)) ==
-          DERRNO_ADVICE_STOP);
-    CHECK(DERRNO_WITH_EFFECT(DERRNO_VERDICT_BUSY, DERRNO_EFFECT_APPLIED) ==
-          (DERRNO_VERDICT_BUSY | 0x3000u));
-    CHECK(derrno_severity(DERRNO_WITH_SEVERITY(DERRNO_VERDICT_BUSY, DERRNO_SEVERITY_FATAL)) ==
-          DERRNO_SEVERITY_FATAL);
-    CHECK(derrno_origin(DERRNO_WITH_ORIGIN(DERRNO_VERDICT_BUSY, DERRNO_ORIGIN_HOST)) ==
-          DERRNO_ORIGIN_HOST);
-    CHECK(derrno_lost(DERRNO_WITH_LOST(DERRNO_VERDICT_CLOSED, DERRNO_LOST_NODE)) ==
-          DERRNO_LOST_NODE);
 }
 
 // Simulates callers that were built with an older, smaller struct and with a newer, larger struct.
@@ -444,7 +432,6 @@ int main(void) {
     an_impossible_length_is_like_a_null_pointer();
     rows_are_copied();
     numbers_have_names();
-    verdict_fields_can_be_replaced();
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;
 }

@@ -35,7 +35,7 @@ void rows() {
             CHECK(ec == derrno::make_error_code(row.status) && ec.value() == row.status.native);
             CHECK(std::string(ec.category().name()) == derrno_domain_name(domain) &&
                   ec.message() == derrno_message(row.status));
-            CHECK(derrno::classify(ec).bits() == derrno_classify(row.status));
+            CHECK(derrno::classify(ec).get().bits == derrno_classify(row.status).bits);
             const int kind = derrno_kind(derrno_classify(row.status));
             CHECK(ec == static_cast<derrno::kind>(kind) &&
                   ec != static_cast<derrno::kind>(kind + 1));
@@ -108,8 +108,9 @@ void standard_errors() {
         const derrno_status code = derrno::to_status(ec);
         CHECK(code.table_domain == DERRNO_DOMAIN_ERRNO && code.native == DERRNO_ERRNO_ECONNREFUSED);
         CHECK(derrno::classify(ec).may_retry(DERRNO_OP_IDEMPOTENT));
-        CHECK(!derrno::classify(ec).may_retry());
-        CHECK(derrno::classify(derrno::with_facts(code, derrno::fact::not_sent)).may_retry());
+        CHECK(!derrno::classify(ec).may_retry(DERRNO_OP_SINGLE_WRITE));
+        CHECK(derrno::classify(derrno::with_facts(code, derrno::fact::not_sent))
+                  .may_retry(DERRNO_OP_SINGLE_WRITE));
     }
 }
 
@@ -147,7 +148,7 @@ void exceptions() {
 void with_boost() {
     const derrno_status code = derrno_from_dqlite_client(1, 1, "I/O error");
     const boost::system::error_code ec = derrno::boost::make_error_code(code);
-    CHECK(derrno::boost::classify(ec).bits() == derrno_classify(code) &&
+    CHECK(derrno::boost::classify(ec).get().bits == derrno_classify(code).bits &&
           ec == derrno::classify(code).kind());
     CHECK(ec != derrno::kind::ok && ec.message() == derrno_message(code));
     CHECK(derrno::boost::classify(boost::system::error_code()).is_ok());

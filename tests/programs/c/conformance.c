@@ -40,7 +40,7 @@ static const size_t impossible_lengths[] = {SIZE_MAX, (size_t)PTRDIFF_MAX + 1};
 
 static void print_code(struct derrno_status code) {
     printf("%u:%" PRId32 " %02x%02x %u %08" PRIx32 " ", code.table_domain, code.native, code.facts,
-           code.context, derrno_domain(code), derrno_classify(code));
+           code.context, derrno_domain(code), derrno_classify(code).bits);
 }
 
 static void expect_same(struct derrno_status a, struct derrno_status b) {
@@ -100,8 +100,8 @@ static void print_without_reading(struct derrno_status code) {
 static void print_lookup(struct derrno_status code) {
     char text[400];
     const size_t len = derrno_format(text, sizeof text, code);
-    printf("%08" PRIx32 "|%s|%s|%zu|%s", derrno_classify(code), derrno_name(code), text, len,
-           derrno_message(code));
+    printf("%08" PRIx32 "|%s|%s|%zu|%s", derrno_classify(code).bits, derrno_name(code), text,
+           len, derrno_message(code));
 }
 
 static void print_truncated(struct derrno_status code, size_t size) {
@@ -124,10 +124,11 @@ static void call(const int64_t number[4], const struct string string[3]) {
     const struct derrno_status code = {
         (uint8_t)number[1], (uint8_t)number[3], (uint16_t)(number[3] >> 8), b};
     const uint8_t word = (uint8_t)a;
+    const derrno_verdict verdict = {(uint32_t)number[1]};
     switch (number[0]) {
     case 'L': print_lookup(code); break;
     case 'F': print_truncated(code, string[0].len); break;
-    case 'D': printf("%08" PRIx32, classify_in_domain(code.table_domain, b)); break;
+    case 'D': printf("%08" PRIx32, classify_in_domain(code.table_domain, b).bits); break;
     case 'W':
         printf("%s %s %s %s %s %s %s %s", derrno_kind_name(word), derrno_advice_name(word),
                derrno_effect_name(word), derrno_severity_name(word), derrno_origin_name(word),
@@ -135,7 +136,7 @@ static void call(const int64_t number[4], const struct string string[3]) {
         break;
     case 'R': // every operation, and every resource
         for (int operation = 0; operation <= UINT8_MAX + 1; operation++)
-            putchar('0' + derrno_may_retry((derrno_verdict)number[1], operation));
+            putchar('0' + derrno_may_retry(verdict, operation));
         for (uint8_t other = 0; other <= 16; other++)
             putchar('0' + derrno_lost_includes((uint8_t)b, other));
         break;
@@ -144,7 +145,7 @@ static void call(const int64_t number[4], const struct string string[3]) {
             if (derrno_is(code, (uint8_t)domain, b)) printf("%d ", domain);
         printf("%d", derrno_is(code, derrno_domain(code), b ^ 1));
         break;
-    case 'M': printf("%s|", derrno_doubt_message((derrno_verdict)number[1])); break;
+    case 'M': printf("%s|", derrno_doubt_message(verdict)); break;
     case 'B': print_with_impossible_sizes(code); break;
     case 'T': print_code(derrno_with_text(code, string[0].bytes, string[0].len)); break;
     case 'I': print_with_impossible_lengths(code, string[0].bytes); break;

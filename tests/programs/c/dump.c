@@ -11,7 +11,7 @@ int main(void) {
             char text[300];
             derrno_format(text, sizeof text, code);
             derrno_raised_as(code, &raised);
-            printf("%s|%08x|%u|%d|%u|%d|%d|%d|%s|%s|%s|%s\n", text, derrno_classify(code),
+            printf("%s|%08x|%u|%d|%u|%d|%d|%d|%s|%s|%s|%s\n", text, derrno_classify(code).bits,
                    row.http_status, derrno_to_errno(code), row.flags, row.parents[0],
                    row.parents[1],
                    raised.native, derrno_name(code), derrno_message(code), row.text,

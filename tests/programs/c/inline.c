@@ -14,13 +14,13 @@
 static void test(uint8_t domain, derrno_verdict lookup(int32_t)) {
     uint32_t sum = 0;
     for (int32_t native = -70000; native <= 70000; native++)
-        sum = (sum ^ lookup(native)) * 16777619u + 1;
+        sum = (sum ^ lookup(native).bits) * 16777619u + 1;
     CHECK(printf("domain %d: %08lx\n", (int)domain, (unsigned long)sum) > 0);
 }
 #else
-static derrno_verdict expected(uint8_t domain, int32_t native) {
+static uint32_t expected(uint8_t domain, int32_t native) {
     const struct derrno_status code = {domain, 0, 0, native};
-    return derrno_classify(code);
+    return derrno_classify(code).bits;
 }
 
 #ifdef EXHAUSTIVE
@@ -37,9 +37,9 @@ INLINED uint64_t outliers(uint8_t domain, derrno_verdict lookup(int32_t), int32_
                           int32_t last) {
     uint64_t count = 0;
     for (int32_t low = 0; low < 4096; low++) {
-        const derrno_verdict verdict = expected(domain, first + low);
+        const uint32_t bits = expected(domain, first + low);
         for (int32_t native = first; native < last; native += 4096)
-            count += lookup(native + low) != verdict;
+            count += lookup(native + low).bits != bits;
     }
     return count;
 }
@@ -48,7 +48,7 @@ INLINED uint64_t differences(uint8_t domain, derrno_verdict lookup(int32_t), int
                              int64_t last) {
     uint64_t count = 0;
     for (int64_t native = first; native <= last; native++)
-        count += lookup((int32_t)native) != expected(domain, (int32_t)native);
+        count += lookup((int32_t)native).bits != expected(domain, (int32_t)native);
     return count;
 }
 
@@ -71,15 +71,15 @@ static void test(uint8_t domain, derrno_verdict lookup(int32_t)) {
     struct derrno_row row;
     for (size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++) {
         for (int32_t near = row.status.native - 1; near <= row.status.native + 1; near++)
-            CHECK(lookup(near) == expected(domain, near));
+            CHECK(lookup(near).bits == expected(domain, near));
     }
     for (int32_t native = -5000; native <= 5000; native++) {
         const derrno_verdict verdict = lookup(native);
-        CHECK(verdict == expected(domain, native));
+        CHECK(verdict.bits == expected(domain, native));
         CHECK(derrno_is_ok(verdict) == (derrno_kind(verdict) == DERRNO_KIND_OK));
     }
-    CHECK(lookup(INT32_MIN) == expected(domain, INT32_MIN) &&
-          lookup(INT32_MAX) == expected(domain, INT32_MAX));
+    CHECK(lookup(INT32_MIN).bits == expected(domain, INT32_MIN) &&
+          lookup(INT32_MAX).bits == expected(domain, INT32_MAX));
 }
 #endif
 #endif

@@ -15,21 +15,22 @@ static void find(const char *name, void *function) {
     memcpy(function, &found, sizeof found);
 }
 
-#define BYTES(field) \
-    uint8_t (*field)(derrno_verdict); \
+#define ENUMS(field) \
+    unsigned (*field)(derrno_verdict); \
     find("derrno_" #field, &field)
 #define BOOLS(field) \
     bool (*field)(derrno_verdict); \
     find("derrno_" #field, &field)
 
 static void check_against_header(derrno_verdict v) {
-    BYTES(kind);
-    BYTES(advice);
-    BYTES(effect);
-    BYTES(doubt);
-    BYTES(severity);
-    BYTES(origin);
-    BYTES(lost);
+    ENUMS(kind);
+    ENUMS(advice);
+    ENUMS(effect);
+    uint8_t (*doubt)(derrno_verdict);
+    find("derrno_doubt", &doubt);
+    ENUMS(severity);
+    ENUMS(origin);
+    ENUMS(lost);
     BOOLS(is_unlisted);
     BOOLS(is_ok);
     BOOLS(in_doubt);
@@ -60,13 +61,13 @@ int main(int argc, char **argv) {
         for (size_t i = 0; row_at(domain, i, &row, sizeof row); i++, words++) {
             CHECK(succeeded(row.status) == derrno_is_ok(classify(row.status)));
             check_against_header(classify(row.status));
-            check_against_header(classify(row.status) | DERRNO_UNLISTED);
+            check_against_header((derrno_verdict){classify(row.status).bits | DERRNO_UNLISTED});
         }
     }
     CHECK(words > 1000);
     // Try arbitrary bit patterns, including the reserved bits.
     for (uint32_t i = 0; i < 100000 && !failures; i++) {
-        check_against_header(i * 2654435761u);
+        check_against_header((derrno_verdict){i * 2654435761u});
     }
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;

@@ -7,7 +7,9 @@
 
 #include "check.h"
 
-static uint8_t effect(struct derrno_status code) { return derrno_effect(derrno_classify(code)); }
+static enum derrno_effect effect(struct derrno_status code) {
+    return derrno_effect(derrno_classify(code));
+}
 
 static redisReply *parse(const char *bytes) {
     redisReader *reader = redisReaderCreate();

@@ -45,7 +45,7 @@ for name in "may_retry", "is_unlisted", "raised_as", "row_at":
     getattr(lib, f"derrno_{name}").restype = c.c_bool
 for name in "kind", "advice", "effect", "severity", "origin", "lost", "doubt":
     getattr(lib, f"derrno_{name}").restype = c.c_uint8
-lib.derrno_classify.restype = c.c_uint32
+lib.derrno_classify.restype = c.c_uint32  # a 64-bit ABI passes the struct like its one member
 UNLISTED = [-(2**31), -9999, -2, -1, 0, 1, 7, 99, 404, 599, 9999, 2**31 - 1]
 OPERATIONS = {  # the values of DERRNO_OP_*
     0x80: {"operation": "write"},

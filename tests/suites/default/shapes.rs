@@ -157,7 +157,7 @@ fn every_index_layout_agrees_with_its_rows_in_rust_and_c() {
     let _ = write!(
         program,
         "int main(void) {{\n    int domain;\n    long long native;\n    while (scanf(\"%d %lld\", &domain, &native) == 2) {{\n        \
-         derrno_verdict verdict = 0;\n        switch (domain) {{\n{cases}        }}\n        printf(\"%lu\\n\", (unsigned long)verdict);\n    \
+         derrno_verdict verdict = {{0}};\n        switch (domain) {{\n{cases}        }}\n        printf(\"%lu\\n\", (unsigned long)verdict.bits);\n    \
          }}\n    return 0;\n}}\n"
     );
     let out = scratch("shapes");

@@ -164,7 +164,7 @@ fn errors(out: &Path, header: &str, expression: &str, arguments: &[String]) -> S
 fn using_an_omitted_feature_fails_to_build() {
     let out = scratch("vendor-omissions");
     let copy = vendored(&vendor(&out, "lwip"));
-    assert_eq!(errors(&out, "lwip", "derrno_lwip_classify(1)", &copy), "");
+    assert_eq!(errors(&out, "lwip", "derrno_lwip_classify(1).bits", &copy), "");
     // The headers of an installed library may be on the include path too.
     let mixed = [&copy[..], &library()[..1]].concat();
     for (header, expression, missing) in [
@@ -193,9 +193,9 @@ fn the_header_of_a_custom_domain_does_not_build_with_the_library() {
         &format!("--table={} lone", out.join("valve.csv").display()),
     );
     let copy = vendored(&directory);
-    assert_eq!(errors(&out, "lone", "derrno_classify(c)", &copy), "");
+    assert_eq!(errors(&out, "lone", "derrno_classify(c).bits", &copy), "");
     let mixed = [&library(), &copy[..1]].concat();
-    assert!(errors(&out, "lone", "derrno_classify(c)", &mixed).contains("derrno_classify"));
+    assert!(errors(&out, "lone", "derrno_classify(c).bits", &mixed).contains("derrno_classify"));
 }
 
 #[test]

@@ -62,7 +62,6 @@ fn shared_macro(line: &str) -> Option<String> {
     let (name, value) = line.strip_prefix("#define ")?.split_once(' ')?;
     let group = name.strip_prefix("DERRNO_")?.split('_').next()?;
     let is_shared = SHARED_MACROS.split(' ').any(|word| word == group)
-        || name.contains("_PART_")
         || name == "DERRNO_HTTP_STATUS_OFFSET";
     if value.starts_with("DERRNO_CONTEXT_(") {
         return Some(format!("{name}.number"));
@@ -107,6 +106,7 @@ fn snapshot_lines() -> Vec<String> {
     let mut constants = Vec::from_iter(variants.map(|node| name_of(node).to_owned()));
     constants.extend(clang(&["-dM", "-E"]).lines().filter_map(shared_macro));
     constants.sort();
+    constants.dedup(); // Clang also has a macro for most enumerators
     for name in constants {
         code += &format!("printf(\"constant {name} %lld\\n\", (long long){name});\n");
     }

@@ -141,7 +141,7 @@ fn mistakes_do_not_compile() {
         let text = format!(
             "#include <derrno/{header}>\nint f(struct derrno_retry *r) {{ (void)r; {body} return 0; }}\n"
         );
-        let name = if compiler == "gcc" {
+        let name = if compiler != "g++" {
             "case.c"
         } else {
             "case.cpp"
@@ -190,10 +190,21 @@ fn mistakes_do_not_compile() {
         assert!(!compiles("gcc", "retry.h", &[], wrong), "{wrong}");
     }
 
-    for (arguments, valid) in [("v, DERRNO_OP_READ", true), ("DERRNO_OP_READ, v", false)] {
-        let body = format!("derrno_verdict v = 0; derrno_may_retry({arguments});");
-        for compiler in ["gcc", "g++"] {
-            assert_eq!(compiles(compiler, "retry.h", &[], &body), valid, "{body}");
+    for (right, wrong) in [
+        ("derrno_in_doubt(v)", "derrno_in_doubt(derrno_retry_outcome(r))"),
+        ("derrno_in_doubt(v)", "derrno_in_doubt(2)"),
+        ("derrno_may_retry(v, DERRNO_OP_READ)", "derrno_may_retry(DERRNO_OP_READ, v)"),
+        ("derrno_effect(v) == DERRNO_EFFECT_APPLIED", "derrno_effect(v) == DERRNO_DONE"),
+        ("derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED", "derrno_effect(v) == DERRNO_FAILED"),
+        ("derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED", "derrno_effect(v) == DERRNO_IN_DOUBT"),
+        ("derrno_retry_outcome(r) == DERRNO_DONE", "derrno_retry_outcome(r) == DERRNO_EFFECT_APPLIED"),
+        ("derrno_lost(v) == DERRNO_LOST_SESSION", "derrno_kind(v) == DERRNO_LOST_SESSION"),
+        ("derrno_retry_lost(r) == DERRNO_LOST_LINK", "derrno_retry_lost(r) == DERRNO_KIND_CLOSED"),
+    ] {
+        let body = |test| format!("derrno_verdict v = {{0}}; (void)v; if ({test}) return 1;");
+        for compiler in ["gcc", "clang", "g++"] {
+            assert!(compiles(compiler, "retry.h", &[], &body(right)), "{compiler}: {right}");
+            assert!(!compiles(compiler, "retry.h", &[], &body(wrong)), "{compiler}: {wrong}");
         }
     }
 
@@ -219,6 +230,7 @@ fn mistakes_do_not_compile() {
             "std::chrono::seconds(1), DERRNO_OP_UNIQUE",
             "DERRNO_OP_UNIQUE, std::chrono::seconds(1)",
         ),
+        (", DERRNO_OP_UNIQUE", ""),
         ("DERRNO_FOUND", "true"),
         ("std::chrono::seconds(1)", "1000"),
     ] {
@@ -234,8 +246,9 @@ fn mistakes_do_not_compile() {
             "derrno::with_facts(derrno_ok(), DERRNO_OP_IDEMPOTENT);",
             false,
         ),
-        ("derrno::verdict(0).may_retry(DERRNO_OP_IDEMPOTENT);", true),
-        ("derrno::verdict(0).may_retry(derrno::fact::read);", false),
+        ("derrno::classify(derrno_ok()).may_retry(DERRNO_OP_IDEMPOTENT);", true),
+        ("derrno::classify(derrno_ok()).may_retry();", false),
+        ("derrno::classify(derrno_ok()).may_retry(derrno::fact::read);", false),
     ] {
         let flags = ["-include", "derrno.hpp"];
         assert_eq!(compiles("g++", "retry.hpp", &flags, body), valid, "{body}");

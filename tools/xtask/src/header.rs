@@ -78,9 +78,13 @@ fn main_header(errno: &Definition) -> String {
     config.trailer = Some(
         include_str!("../../../ffi/templates/inline.h")
             .trim()
-            .into(),
+            .replace("@TYPED_CONSTANTS@\n", &c::typed_constants()),
     );
+    // cbindgen has one style for all structs, and only this one has a typedef.
     bindings(config, &SOURCES)
+        .replace("struct derrno_verdict ", "derrno_verdict ")
+        .replace("\nderrno_verdict {", "\ntypedef struct derrno_verdict {")
+        .replace(" bits;\n};", " bits;\n} derrno_verdict;")
 }
 
 /// Returns the declarations from `ffi/src/systems/<system>.rs`, if there is such a file.

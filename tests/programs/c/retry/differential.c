@@ -77,23 +77,22 @@ static uint32_t number(void) {
 static uint32_t rarely(uint32_t value) { return word() % 8 == 0 ? value : 0; }
 
 static derrno_verdict any_verdict(void) {
-    static const derrno_verdict common[] = {
-        DERRNO_VERDICT_OK,         DERRNO_VERDICT_UNAVAILABLE, DERRNO_VERDICT_CONNECTION_LOST,
-        DERRNO_VERDICT_TIMEOUT,    DERRNO_VERDICT_THROTTLED,   DERRNO_VERDICT_NO_LEADER,
-        DERRNO_VERDICT_NOT_LEADER, DERRNO_VERDICT_BUSY,
-    };
+    // The default verdicts of the kinds ok, unavailable, connection_lost, timeout, throttled,
+    // no_leader, not_leader and busy.
+    static const uint32_t common[] = {0, 0x521a, 0x30641b, 0x621d, 0x521f, 0x5317, 0x5316, 0x5210};
     const uint32_t choice = word();
-    derrno_verdict verdict = common[choice & 7];
+    derrno_verdict verdict = {common[choice & 7]};
     if (choice >> 3 & 1) { // any kind, including unknown ones
-        while (derrno_kind(verdict = word() & ~DERRNO_UNLISTED) > DERRNO_KIND_INTERNAL + 2 &&
-               input_left == 0) {}
+        do {
+            verdict.bits = word() & ~DERRNO_UNLISTED;
+        } while (derrno_kind(verdict) > DERRNO_KIND_INTERNAL + 2 && input_left == 0);
     }
     switch (choice >> 4 & 7) {
-    case 0: return word();
-    case 1: return DERRNO_WITH_EFFECT(verdict, (choice >> 8) % 4);
-    case 2: return DERRNO_WITH_LOST(verdict, (choice >> 8) % 8);
+    case 0: return (derrno_verdict){word()};
+    case 1: return DERRNO_WITH_EFFECT_(verdict, (choice >> 8) % 4);
+    case 2: return DERRNO_SET_(verdict, DERRNO_LOST_BITS_, (choice >> 8) % 8);
     case 3:
-    case 4: return DERRNO_WITH_ADVICE(verdict, (choice >> 8) % 11);
+    case 4: return DERRNO_SET_(verdict, DERRNO_ADVICE_BITS_, (choice >> 8) % 11);
     default: return verdict;
     }
 }
@@ -155,7 +154,8 @@ static bool step(void) {
 
     bool same = true;
     const bool flag = (choice >> 16 & 3) == 0;
-    const derrno_verdict verdict = call == FAILURE || call == VERIFIED ? any_verdict() : 0;
+    const derrno_verdict verdict =
+        call == FAILURE || call == VERIFIED ? any_verdict() : (derrno_verdict){0};
     switch (call) {
     case INIT: {
         struct derrno_request_options options = {.timeout_ms = number()};
@@ -201,7 +201,7 @@ static bool step(void) {
         fprintf(
             stderr,
             "call %d with verdict %#x differs: update ffi/vendor/retry.c to match core/src/retry\n",
-            call, verdict);
+            call, verdict.bits);
         for (size_t at = 0; at < sizeof c; at++) {
             const uint8_t in_rust = ((uint8_t *)&rust)[at], in_c = ((uint8_t *)&c)[at];
             if (in_rust != in_c) {

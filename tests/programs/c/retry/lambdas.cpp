@@ -11,7 +11,7 @@ using std::chrono::seconds;
 static void callbacks_can_ask_what_was_lost() {
     int sent = 0;
     const auto result = derrno::retry(
-        seconds(30),
+        {seconds(30), DERRNO_OP_SINGLE_WRITE},
         [&](const derrno::retry_state &state) {
             CHECK(state.lost_leader() == (sent > 0));
             return sent++ ? derrno::attempt(LOST) : derrno::attempt(LOST).unsent();
@@ -39,24 +39,29 @@ static derrno_stop_reason reason(const derrno::retry_options &options,
     return derrno::retry(options, [&] { return result; }).stop_reason();
 }
 
+template <class Duration> static derrno::retry_options reading(Duration timeout) {
+    return {timeout, DERRNO_OP_READ};
+}
+
 static void attempts_and_options() {
-    const derrno::retry_options plain(seconds(30)), unique(hours(1), DERRNO_OP_UNIQUE);
+    const derrno::retry_options plain(seconds(30), DERRNO_OP_SINGLE_WRITE);
+    const derrno::retry_options unique(hours(1), DERRNO_OP_UNIQUE);
     const derrno::attempt invalid(INVALID);
     const std::atomic<int> stop{1};
-    CHECK(reason(plain,
-                 invalid.verdict(DERRNO_VERDICT_BUSY).retry_after_ms(DERRNO_RETRY_AFTER_NEVER)) ==
+    const derrno::attempt retryable = invalid.advice(DERRNO_ADVICE_BACKOFF);
+    CHECK(reason(plain, retryable.retry_after_ms(DERRNO_RETRY_AFTER_NEVER)) ==
           DERRNO_STOP_PUSHBACK);
-    CHECK(reason(plain, invalid.verdict(0)) == DERRNO_STOP_NOT_RETRYABLE);
+    CHECK(reason(plain, invalid) == DERRNO_STOP_NOT_RETRYABLE);
     CHECK(reason(plain.cancel_on(stop)) == DERRNO_STOP_CANCELLED);
     CHECK(reason(unique.dedup_window(duration<double>(0.001)), LOST) == DERRNO_STOP_DEDUP_WINDOW);
-    CHECK(reason(seconds(-1)) == DERRNO_STOP_INVALID_OPTIONS);
-    CHECK(reason(duration<double>(-1e-9)) == DERRNO_STOP_INVALID_OPTIONS);
+    CHECK(reason(reading(seconds(-1))) == DERRNO_STOP_INVALID_OPTIONS);
+    CHECK(reason(reading(duration<double>(-1e-9))) == DERRNO_STOP_INVALID_OPTIONS);
     CHECK(reason(plain.pause(seconds(2), seconds(1))) == DERRNO_STOP_INVALID_OPTIONS);
     CHECK(reason(plain.facts(DERRNO_OP_READ)) == DERRNO_STOP_INVALID_OPTIONS);
 
-    CHECK(derrno::retry_options(hours::max()).get().timeout_ms == DERRNO_FOREVER);
-    CHECK(derrno::retry_options(hours(1000)).get().timeout_ms == DERRNO_FOREVER - 1);
-    CHECK(derrno::retry_options(duration<double>(1.5)).get().timeout_ms == 1500);
+    CHECK(reading(hours::max()).get().timeout_ms == DERRNO_FOREVER);
+    CHECK(reading(hours(1000)).get().timeout_ms == DERRNO_FOREVER - 1);
+    CHECK(reading(duration<double>(1.5)).get().timeout_ms == 1500);
 }
 
 int main() {

@@ -108,9 +108,7 @@ static void only_a_successful_code_is_a_success(void) {
     const struct derrno_attempt attempts[] = {
         {.unsent = false},
         {.status = derrno_from_errno(0)},
-        {.status = LOST, .verdict = DERRNO_VERDICT_OK},
-        {.status = LOST, .verdict = 2048},
-        {.status = OK, .verdict = DERRNO_VERDICT_TIMEOUT},
+        {.status = LOST, .advice = (enum derrno_advice)0x30}, // would reach into the effect
         {.status = OK, .unsent = true},
     };
     for (size_t i = 0; i < sizeof attempts / sizeof *attempts; i++) {
@@ -122,12 +120,19 @@ static void only_a_successful_code_is_a_success(void) {
 }
 
 static void only_facts_clear_the_doubt_of_a_listed_code(void) {
-    struct derrno_attempt attempt = {.status = LOST, .verdict = DERRNO_VERDICT_BUSY};
+    struct derrno_attempt attempt = {.status = LOST, .advice = DERRNO_ADVICE_BACKOFF};
     DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempt);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     attempt.status = derrno_with_facts(LOST, DERRNO_FACT_NOT_SENT);
     DERRNO_RETRY(&retry, WRITE, .timeout_ms = 30000) derrno_retry_report_attempt(&retry, attempt);
     CHECK(derrno_retry_outcome(&retry) == DERRNO_FAILED);
+}
+
+// Without warnings, a comparison of an effect with an outcome still gives the right answer.
+static void outcomes_have_the_numbers_of_effects(void) {
+    CHECK((int)DERRNO_DONE == (int)DERRNO_EFFECT_APPLIED);
+    CHECK((int)DERRNO_FAILED == (int)DERRNO_EFFECT_NOT_APPLIED);
+    CHECK((int)DERRNO_IN_DOUBT == (int)DERRNO_EFFECT_MAYBE_APPLIED);
 }
 
 static void missing_and_extra_reports(void) {
@@ -171,7 +176,7 @@ static void reuse(void) {
 
 static void retry_after(void) {
     const uint32_t start = now;
-    struct derrno_attempt attempt = {.status = INVALID, .verdict = DERRNO_VERDICT_BUSY};
+    struct derrno_attempt attempt = {.status = INVALID, .advice = DERRNO_ADVICE_BACKOFF};
     attempt.retry_after_ms = derrno_retry_after_http(" 5 ", 3);
     DERRNO_RETRY(&retry, WRITE, .timeout_ms = DERRNO_FOREVER) {
         derrno_retry_report_attempt(&retry, attempt);
@@ -268,6 +273,7 @@ int main(void) {
     invalid_options();
     only_a_successful_code_is_a_success();
     only_facts_clear_the_doubt_of_a_listed_code();
+    outcomes_have_the_numbers_of_effects();
     missing_and_extra_reports();
     reuse();
     retry_after();

@@ -147,7 +147,7 @@ impl Engine for C {
             POLL_SEND => Step::Send,
             POLL_VERIFY => Step::Verify,
             POLL_FINISHED => {
-                let outcomes = [Outcome::Done, Outcome::Failed, Outcome::InDoubt];
+                let outcomes = [Outcome::Failed, Outcome::InDoubt, Outcome::Done];
                 Step::Finished(outcomes[usize::from((self.outcome)(&request)) - 1])
             }
             ms => Step::Wait(ms),

@@ -25,7 +25,7 @@ pub fn lookup_name(domain: &Definition) -> String {
 #[must_use]
 pub fn lookup(sources: &Sources, domain: &Definition) -> String {
     let index = index(domain);
-    let mut body = array("derrno_verdict dense", &index.dense, hex);
+    let mut body = array("uint32_t dense", &index.dense, hex);
     let sparse = if index.sparse.is_empty() {
         "DERRNO_NULL_"
     } else {

@@ -8,4 +8,4 @@ mod vocabulary;
 
 pub use lookup::{lookup, lookup_name};
 pub use system::{codes, required_systems, system_header, systems};
-pub use vocabulary::vocabulary;
+pub use vocabulary::{typed_constants, vocabulary};

@@ -4,45 +4,58 @@ use std::fmt::Write;
 
 use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Operation, Origin, Severity, Verdict};
 
-/// Moves the facts above the operations, so that one cannot be mistaken for the other.
-const FACT_SHIFT: u32 = 8;
+/// Moves the facts above the 16 bits of an operation, so that one cannot be mistaken for the other.
+const FACT_SHIFT: u32 = 16;
+
+/// A field of a verdict: its name, a comment, and the names and numbers of its values.
+type Field = (&'static str, &'static str, Vec<(String, u8)>);
+
+fn fields() -> [Field; 6] {
+    macro_rules! field {
+        ($name:literal, $comment:literal, $items:expr) => {{
+            let constant = |item| format!("derrno_{}_{item}", $name).to_ascii_uppercase();
+            let values = $items.map(|item| (constant(item.name()), item.number()));
+            ($name, $comment, values.collect())
+        }};
+    }
+    [
+        field!("kind", "What happened.", (0..Kind::COUNT).map(Kind::from_number)),
+        field!("advice", "What the caller should do.", Advice::ALL.iter()),
+        field!("effect", "Whether a write was applied.", Effect::ALL.iter()),
+        field!("severity", "How severe the error is.", Severity::ALL.iter()),
+        field!("origin", "Which component reported the error.", Origin::ALL.iter()),
+        field!(
+            "lost",
+            "The resource that the error invalidated. Replace it before the next attempt.",
+            Lost::ALL.iter()
+        ),
+    ]
+}
+
+/// Returns a macro for each enumerator of [`vocabulary`], which gives it the type of its enum.
+#[must_use]
+pub fn typed_constants() -> String {
+    let mut text = String::new();
+    for (field, _, values) in fields() {
+        for (name, number) in values {
+            let _ = writeln!(text, "#define {name} ((enum derrno_{field}){number})");
+        }
+    }
+    text
+}
 
 /// Returns the constants for each field of a verdict, and the operations and facts that describe a
 /// request.
 #[must_use]
 pub fn vocabulary() -> String {
     let mut text = String::new();
-    macro_rules! section {
-        ($title:literal, $prefix:literal, $items:expr) => {
-            text += concat!("\n// ", $title, "\n");
-            for item in $items {
-                let name = item.name().to_ascii_uppercase();
-                let _ = writeln!(text, "#define DERRNO_{}_{name} {}", $prefix, item.number());
-            }
-        };
+    for (field, comment, values) in fields() {
+        let _ = writeln!(text, "\n// {comment}\nenum derrno_{field} DERRNO_OPEN_ENUM_ {{");
+        for (name, number) in values {
+            let _ = writeln!(text, "    {name} = {number},");
+        }
+        text += "};\n";
     }
-    section!(
-        "Kind: what happened.",
-        "KIND",
-        (0..Kind::COUNT).map(Kind::from_number)
-    );
-    section!("Advice: what the caller should do.", "ADVICE", Advice::ALL);
-    section!(
-        "Effect: whether a write was applied.",
-        "EFFECT",
-        Effect::ALL
-    );
-    section!("Severity.", "SEVERITY", Severity::ALL);
-    section!(
-        "Origin: which component reported the error.",
-        "ORIGIN",
-        Origin::ALL
-    );
-    section!(
-        "Lost: the resource that the error invalidated. Replace it before the next attempt.",
-        "LOST",
-        Lost::ALL
-    );
 
     text += "\n// Operations: what an attempt does. There is no default. Pick one of the first six, and add\n\
              // any of the last three with |.\n\
@@ -97,19 +110,19 @@ pub fn vocabulary() -> String {
             name.to_ascii_uppercase(),
             u32::from(fact.bits()) << FACT_SHIFT,
         );
-        let _ = writeln!(text, "#define DERRNO_FACT_{name} {bit:#06x}u // {meaning}");
+        let _ = writeln!(text, "#define DERRNO_FACT_{name} {bit:#08x}u // {meaning}");
         all |= bit;
     }
     let _ = writeln!(text, "#define DERRNO_ALL_FACTS_ UINT32_C({all:#x})");
     let _ = writeln!(text, "#define DERRNO_FACT_SHIFT_ {FACT_SHIFT}");
 
-    text += "\n// The default verdict of each kind, for errors that are not in any table.\n";
-    for kind in (0..Kind::COUNT).map(Kind::from_number) {
+    text += "\n// Internal: the bits of two verdicts that do not come from a table.\n";
+    for kind in [Kind::UNKNOWN, Kind::CONNECTION_LOST] {
         let (name, bits) = (
             kind.name().to_ascii_uppercase(),
             Verdict::from_kind(kind).bits(),
         );
-        let _ = writeln!(text, "#define DERRNO_VERDICT_{name} {bits:#010x}u");
+        let _ = writeln!(text, "#define DERRNO_{name}_BITS_ {bits:#010x}u");
     }
     text
 }
