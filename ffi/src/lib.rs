@@ -9,6 +9,14 @@
 #![allow(non_camel_case_types)] // the types use their C names
 #![allow(clippy::missing_safety_doc)] // a Markdown heading would be copied into the C headers
 
+/// Returns the symbol of a function that only derrno's own headers call. `DERRNO_INTERNAL_()` in
+/// ffi/templates/constants.h must agree.
+macro_rules! internal {
+    ($name:literal) => {
+        concat!($name, "_internal1")
+    };
+}
+
 pub mod catalog;
 pub mod code;
 pub mod generic;

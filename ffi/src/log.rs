@@ -103,19 +103,19 @@ unsafe fn open<'a>(words: *mut u32, slots: usize) -> RawJournal<'a> {
     unsafe { RawJournal::new(&*header, slice::from_raw_parts(header.add(1).cast(), slots)) }
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_journal_recover"))]
 unsafe extern "C" fn derrno_journal_recover(words: *mut u32, slots: usize) {
     // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }.recover();
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_journal_log"))]
 unsafe extern "C" fn derrno_journal_log(words: *mut u32, slots: usize, event: &PlainEvent<'_>) {
     // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }.log(&event.event());
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_journal_crash"))]
 unsafe extern "C" fn derrno_journal_crash(
     words: *mut u32,
     slots: usize,
@@ -132,7 +132,7 @@ unsafe extern "C" fn derrno_journal_crash(
     unsafe { open(words, slots) }.log_crash(&event.event(), backtrace)
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_journal_message"))]
 unsafe extern "C" fn derrno_journal_message(
     words: *mut u32,
     slots: usize,
@@ -148,13 +148,13 @@ unsafe extern "C" fn derrno_journal_message(
     unsafe { open(words, slots) }.log_message(crash, text);
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_journal_date"))]
 unsafe extern "C" fn derrno_journal_date(words: *mut u32, slots: usize, event: &PlainEvent<'_>) {
     // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }.log_date(&event.event());
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_journal_peek"))]
 unsafe extern "C" fn derrno_journal_peek(
     words: *mut u32,
     slots: usize,
@@ -195,13 +195,13 @@ unsafe extern "C" fn derrno_journal_peek(
     true
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_journal_confirm"))]
 unsafe extern "C" fn derrno_journal_confirm(words: *mut u32, slots: usize, sequence: u32) {
     // SAFETY: the caller upholds the module's safety contract.
     unsafe { open(words, slots) }.confirm(sequence);
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_journal_continue"))]
 unsafe extern "C" fn derrno_journal_continue(
     words: *mut u32,
     slots: usize,
@@ -212,7 +212,7 @@ unsafe extern "C" fn derrno_journal_continue(
     unsafe { open(words, slots) }.continue_from(boot, sequence);
 }
 
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_log_encode"))]
 extern "C" fn derrno_log_encode(out: &mut MaybeUninit<Frame>, plain: &PlainRecord) {
     let args = plain
         .args

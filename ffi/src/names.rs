@@ -7,8 +7,7 @@ use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Status, Verdi
 use crate::code::{derrno_status, derrno_verdict};
 use crate::pointer::{buffer, c_str};
 
-/// The ABI version. Within one ABI version, functions and constants may be added, but are never
-/// changed or removed.
+/// The version of the stable ABI, to which functions and constants may be added.
 /// vendor: omit
 pub const DERRNO_ABI_VERSION: u32 = 1;
 

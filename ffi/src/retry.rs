@@ -47,7 +47,7 @@ pub struct derrno_request_options {
 }
 
 /// See [`Request::new`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_init"))]
 pub extern "C" fn derrno_request_init(
     request: &mut MaybeUninit<Request>,
     given: &derrno_request_options,
@@ -65,7 +65,7 @@ pub extern "C" fn derrno_request_init(
 }
 
 /// See [`Request::poll`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_poll"))]
 pub extern "C" fn derrno_request_poll(request: &mut Request, now: u32) -> u32 {
     match request.poll(now) {
         Step::Send => POLL_SEND,
@@ -76,13 +76,13 @@ pub extern "C" fn derrno_request_poll(request: &mut Request, now: u32) -> u32 {
 }
 
 /// See [`Request::report_success`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_report_success"))]
 pub extern "C" fn derrno_request_report_success(request: &mut Request, budget: Option<&Budget>) {
     request.report_success(budget);
 }
 
 /// See [`Request::report_failure`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_report_failure"))]
 pub extern "C" fn derrno_request_report_failure(
     request: &mut Request,
     verdict: derrno_verdict,
@@ -101,7 +101,7 @@ pub extern "C" fn derrno_request_report_failure(
 }
 
 /// See [`Request::report_verification`]. `error` is used only if `result` is `DERRNO_UNREACHABLE`.
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_report_verification"))]
 pub extern "C" fn derrno_request_report_verification(
     request: &mut Request,
     result: u32,
@@ -120,19 +120,19 @@ pub extern "C" fn derrno_request_report_verification(
 }
 
 /// Stops the request in doubt, even if it has finished.
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_report_misuse"))]
 pub extern "C" fn derrno_request_report_misuse(request: &mut Request) {
     request.report_misuse();
 }
 
 /// See [`Request::cancel`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_cancel"))]
 pub extern "C" fn derrno_request_cancel(request: &mut Request) {
     request.cancel();
 }
 
 /// See [`Request::outcome`]. Returns the number of the effect that means the same.
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_outcome"))]
 pub extern "C" fn derrno_request_outcome(request: &Request) -> u8 {
     let effect = match request.outcome() {
         Outcome::Done => Effect::APPLIED,
@@ -143,37 +143,37 @@ pub extern "C" fn derrno_request_outcome(request: &Request) -> u8 {
 }
 
 /// See [`Request::doubt`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_doubt"))]
 pub extern "C" fn derrno_request_doubt(request: &Request) -> u8 {
     request.doubt().bits()
 }
 
 /// See [`Request::stop_reason`]. Zero is `None`.
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_stop_reason"))]
 pub extern "C" fn derrno_request_stop_reason(request: &Request) -> u8 {
     request.stop_reason().map_or(0, |reason| reason as u8)
 }
 
 /// See [`Request::attempts`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_attempts"))]
 pub extern "C" fn derrno_request_attempts(request: &Request) -> u32 {
     request.attempts()
 }
 
 /// See [`Request::lost`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_lost"))]
 pub extern "C" fn derrno_request_lost(request: &Request) -> u8 {
     request.lost().number()
 }
 
 /// See [`Request::lost_leader`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_lost_leader"))]
 pub extern "C" fn derrno_request_lost_leader(request: &Request) -> bool {
     request.lost_leader()
 }
 
 /// See [`Request::missing_facts`].
-#[unsafe(no_mangle)]
+#[unsafe(export_name = internal!("derrno_request_missing_facts"))]
 pub extern "C" fn derrno_request_missing_facts(request: &Request) -> u16 {
     request.missing_facts().bits()
 }

@@ -1,5 +1,11 @@
 #define DERRNO_VERSION "@VERSION@"
 
+// vendor: if library
+// Internal: the symbol of a function that only derrno's own headers call. The number increases when
+// any of them changes, so that a program that was built with other headers fails to link.
+#define DERRNO_INTERNAL_(name) name##_internal1
+// vendor: end
+
 // Domain numbers from this value up are for custom tables.
 #define DERRNO_DOMAIN_FIRST_CUSTOM @FIRST_CUSTOM@
 

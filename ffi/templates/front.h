@@ -33,8 +33,11 @@
 // vendor: if library
 // - Pass sizeof(*out) as `out_size`. Output structs may gain fields in later versions; an older
 //   library sets those fields to zero.
-// - The numbers of domains and codes never change. A minor release may correct a verdict;
-//   CHANGELOG.md lists such changes.
+//
+// This header and the systems' headers are stable: their numbers, types and functions never change.
+// A minor release may correct a verdict, and CHANGELOG.md lists such changes. Names that end in `_`
+// are internal. The retry loop, the ready-made calls and the logger may change in a minor release
+// before 1.0; a program that uses them either keeps working with a newer library or fails to link.
 // vendor: end
 #ifndef DERRNO_H
 #define DERRNO_H

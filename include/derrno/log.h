@@ -237,7 +237,19 @@ struct derrno_record_ {
     uint32_t backtrace[DERRNO_MAX_BACKTRACE]; // padded with zeros
 };
 
-// Provided by libderrno or derrno.c for this header, and therefore part of the library's ABI. Each
+// vendor: if library
+#define derrno_journal_recover DERRNO_INTERNAL_(derrno_journal_recover)
+#define derrno_journal_log DERRNO_INTERNAL_(derrno_journal_log)
+#define derrno_journal_date DERRNO_INTERNAL_(derrno_journal_date)
+#define derrno_journal_crash DERRNO_INTERNAL_(derrno_journal_crash)
+#define derrno_journal_message DERRNO_INTERNAL_(derrno_journal_message)
+#define derrno_journal_peek DERRNO_INTERNAL_(derrno_journal_peek)
+#define derrno_journal_confirm DERRNO_INTERNAL_(derrno_journal_confirm)
+#define derrno_journal_continue DERRNO_INTERNAL_(derrno_journal_continue)
+#define derrno_log_encode DERRNO_INTERNAL_(derrno_log_encode)
+// vendor: end
+
+// Provided by libderrno or derrno.c for this header only, and free to change in any release. Each
 // performs the operation of the same name in the wire format. They use neither the lock nor the
 // clock, and accept any contents of `journal`. No pointer may be NULL, except an empty backtrace.
 void derrno_journal_recover(uint32_t *journal, size_t slots);

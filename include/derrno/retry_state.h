@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The retry loop's state machine, which has no clock, lock or sleep of its own. Most programs use
-// it through DERRNO_RETRY() or derrno_retry_poll().
+// The part of the retry loop that needs no clock, lock or sleep.
 #ifndef DERRNO_RETRY_STATE_H
 #define DERRNO_RETRY_STATE_H
 
@@ -79,7 +78,9 @@ uint32_t derrno_retry_after_fluss(float pressure);
 // otherwise 0. Library only.
 uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 
-// --- The state machine ---------------------------------------------------------------------------
+// --- Internal: the state machine -----------------------------------------------------------------
+// Use DERRNO_RETRY() or derrno_retry_poll() instead. This section can change in any release.
+//
 // Call derrno_request_poll() for the next step, and report each result exactly once. `now` is a
 // monotonic time in milliseconds, which may wrap around, and the low 15 bits of `random` must be
 // random. Only `budget` may be NULL. The derrno_retry_ functions of the same names document the
@@ -108,6 +109,23 @@ struct derrno_request_options {
 #define DERRNO_POLL_FINISHED 0u
 #define DERRNO_POLL_SEND 0xffffffffu
 #define DERRNO_POLL_VERIFY 0xfffffffeu
+
+// vendor: if library
+#define derrno_request_init DERRNO_INTERNAL_(derrno_request_init)
+#define derrno_request_poll DERRNO_INTERNAL_(derrno_request_poll)
+#define derrno_request_report_success DERRNO_INTERNAL_(derrno_request_report_success)
+#define derrno_request_report_failure DERRNO_INTERNAL_(derrno_request_report_failure)
+#define derrno_request_report_verification DERRNO_INTERNAL_(derrno_request_report_verification)
+#define derrno_request_report_misuse DERRNO_INTERNAL_(derrno_request_report_misuse)
+#define derrno_request_cancel DERRNO_INTERNAL_(derrno_request_cancel)
+#define derrno_request_outcome DERRNO_INTERNAL_(derrno_request_outcome)
+#define derrno_request_doubt DERRNO_INTERNAL_(derrno_request_doubt)
+#define derrno_request_stop_reason DERRNO_INTERNAL_(derrno_request_stop_reason)
+#define derrno_request_attempts DERRNO_INTERNAL_(derrno_request_attempts)
+#define derrno_request_lost DERRNO_INTERNAL_(derrno_request_lost)
+#define derrno_request_lost_leader DERRNO_INTERNAL_(derrno_request_lost_leader)
+#define derrno_request_missing_facts DERRNO_INTERNAL_(derrno_request_missing_facts)
+// vendor: end
 
 void derrno_request_init(struct derrno_request *request,
                          const struct derrno_request_options *options, uint32_t now);

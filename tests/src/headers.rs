@@ -57,3 +57,24 @@ pub fn functions() -> BTreeMap<String, bool> {
     }
     functions
 }
+
+/// Returns the symbol that the library's headers link a function to. That of an internal function
+/// has a suffix.
+#[must_use]
+pub fn symbol(function: &str) -> String {
+    let headers = read("include/derrno/retry_state.h") + &read("include/derrno/log.h");
+    if headers.contains(&format!("DERRNO_INTERNAL_({function})")) {
+        format!("{function}_internal{}", internal_revision())
+    } else {
+        function.to_owned()
+    }
+}
+
+/// Returns the number at the end of the internal functions' symbols.
+#[must_use]
+pub fn internal_revision() -> u32 {
+    let header = read("include/derrno.h");
+    let mut lines = header.lines();
+    let number = lines.find_map(|line| line.split_once("##_internal")?.1.parse().ok());
+    number.expect("derrno.h defines DERRNO_INTERNAL_()")
+}

@@ -24,25 +24,20 @@ static volatile uint32_t *before_store(volatile uint32_t *word) {
 }
 
 #define LOG_STORE(word, value) (*before_store(&(word)) = (value))
-#define derrno_journal_recover c_recover
-#define derrno_journal_log c_log
-#define derrno_journal_crash c_crash
-#define derrno_journal_message c_message
-#define derrno_journal_date c_date
-#define derrno_journal_peek c_peek
-#define derrno_journal_confirm c_confirm
-#define derrno_journal_continue c_continue
-#define derrno_log_encode c_encode
+#define c_derrno_journal_recover c_recover
+#define c_derrno_journal_log c_log
+#define c_derrno_journal_crash c_crash
+#define c_derrno_journal_message c_message
+#define c_derrno_journal_date c_date
+#define c_derrno_journal_peek c_peek
+#define c_derrno_journal_confirm c_confirm
+#define c_derrno_journal_continue c_continue
+#define c_derrno_log_encode c_encode
+#pragma push_macro("DERRNO_INTERNAL_")
+#undef DERRNO_INTERNAL_
+#define DERRNO_INTERNAL_(name) c_##name
 #include "../../../ffi/vendor/log.c"
-#undef derrno_journal_recover
-#undef derrno_journal_log
-#undef derrno_journal_crash
-#undef derrno_journal_message
-#undef derrno_journal_date
-#undef derrno_journal_peek
-#undef derrno_journal_confirm
-#undef derrno_journal_continue
-#undef derrno_log_encode
+#pragma pop_macro("DERRNO_INTERNAL_")
 
 #define CHECK(condition) \
     ((condition) ? (void)0 : (fprintf(stderr, "line %d: %s\n", __LINE__, #condition), abort()))

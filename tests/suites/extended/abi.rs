@@ -1,18 +1,23 @@
-//! Compares the C ABI with tests/data/snapshots/abi.txt. The ABI consists of the exported functions,
-//! and of the structs and constants that they take or return. The error codes are in codes.txt.
+//! Compares the C ABI with two snapshots. The error codes are in codes.txt.
+//!
+//! abi.txt lists what is stable: exported and inline functions, and the structs and constants that
+//! they take or return. abi-internal.txt lists the functions that only derrno's headers call.
 //!
 //! Clang reads the headers, and a C program prints the layouts and values for x86-64. Additions are
-//! recorded with `DERRNO_GENERATE=write`; any other change is rejected unless `DERRNO_ABI_VERSION`
-//! in ffi/src/names.rs increases.
+//! recorded with `DERRNO_GENERATE=write`. Any other change is rejected unless the number in the
+//! snapshot's first line increases, which keeps existing binaries from linking.
 
+use std::collections::BTreeSet;
 use std::process::Command;
 
 use derrno_tests::block::write_mode;
-use derrno_tests::c::{compile, write};
-use derrno_tests::workspace::{read, root, scratch, stdout};
+use derrno_tests::c::{archive, compile, write};
+use derrno_tests::headers;
+use derrno_tests::workspace::{library, read, root, scratch, stdout};
 use serde_json::Value;
 
-const FILE: &str = "tests/data/snapshots/abi.txt";
+const STABLE: &str = "tests/data/snapshots/abi.txt";
+const INTERNAL: &str = "tests/data/snapshots/abi-internal.txt";
 
 /// The structs that may grow, because every function that takes one also takes its size.
 const EXTENSIBLE: [&str; 2] = ["derrno_decoded", "derrno_row"];
@@ -69,7 +74,35 @@ fn shared_macro(line: &str) -> Option<String> {
     (is_shared && !value.is_empty()).then(|| name.replace("(slots)", "(16)"))
 }
 
-fn snapshot_lines() -> Vec<String> {
+/// Returns a line for each adapter in `include/derrno/client`. Clang could read those headers only
+/// if every client library were installed.
+fn client_adapters() -> Vec<String> {
+    let mut lines = Vec::new();
+    for header in headers::all().iter().filter(|it| it.contains("/client/")) {
+        let text = read(&format!("include/{header}"));
+        let start = "\nstatic inline struct derrno_status derrno_from_";
+        for definition in text.split(start).skip(1) {
+            let mut parts = definition.split(['(', ')']);
+            let (name, parameters) = (parts.next().expect("a name"), parts.next().expect("a list"));
+            let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
+            let types = parameters.split(',');
+            let types = Vec::from_iter(types.map(|it| it.trim_end_matches(is_in_name).trim()));
+            let types = types.join(", ");
+            lines.push(format!("inline derrno_from_{name}: struct derrno_status ({types})"));
+        }
+    }
+    lines
+}
+
+/// Returns whether only the internal functions depend on a constant.
+fn is_internal(constant: &str) -> bool {
+    let prefixes = "STOP_ POLL_ JOURNAL_ FOUND NOT_FOUND RULED_OUT UNREACHABLE PENDING";
+    let mut prefixes = prefixes.split(' ');
+    prefixes.any(|prefix| constant.starts_with(&format!("DERRNO_{prefix}")))
+}
+
+/// Returns the lines of the stable and of the internal snapshot.
+fn snapshot_lines() -> [Vec<String>; 2] {
     let out = scratch("abi");
     let systems = derrno_codes::codegen::c::systems(derrno_codes::definitions());
     let headers = systems.into_iter().chain(["log", "retry_state"]);
@@ -90,34 +123,46 @@ fn snapshot_lines() -> Vec<String> {
     let own = |kind| children(&tree, kind).filter(|node| name_of(node).starts_with("derrno_"));
 
     let exported = crate::c::exported_functions();
-    let functions = own("FunctionDecl").filter(|node| exported.contains(name_of(node)));
-    let describe = |node| format!("function {}: {}", name_of(node), type_of(node));
-    let mut functions = Vec::from_iter(functions.map(describe));
-    functions.sort();
-    functions.dedup();
-    assert_eq!(functions.len(), exported.len());
-
-    let prototypes = functions.concat();
-    let structs = own("RecordDecl")
-        .filter(|node| node["completeDefinition"] == true)
-        .filter(|node| prototypes.contains(&format!("struct {}", name_of(node))));
-    let mut code = String::from_iter(structs.map(layout));
-    let variants = own("EnumDecl").flat_map(|node| children(node, "EnumConstantDecl"));
-    let mut constants = Vec::from_iter(variants.map(|node| name_of(node).to_owned()));
-    constants.extend(clang(&["-dM", "-E"]).lines().filter_map(shared_macro));
-    constants.sort();
-    constants.dedup(); // Clang also has a macro for most enumerators
-    for name in constants {
-        code += &format!("printf(\"constant {name} %lld\\n\", (long long){name});\n");
+    let suffix = format!("_internal{}", headers::internal_revision());
+    let (mut stable, mut internal) = (BTreeSet::from_iter(client_adapters()), BTreeSet::new());
+    for node in own("FunctionDecl") {
+        let (name, signature) = (name_of(node), type_of(node));
+        if let Some(name) = name.strip_suffix(&suffix) {
+            internal.insert(format!("function {name}: {signature}"));
+        } else if exported.contains(name) {
+            stable.insert(format!("function {name}: {signature}"));
+        } else if !name.ends_with('_') && !name.starts_with("derrno_log_") {
+            stable.insert(format!("inline {name}: {signature}"));
+        }
     }
-    let program = format!(
-        "{includes}#include <stdio.h>
-        int main(void) {{ printf(\"abi %d\\n\", DERRNO_ABI_VERSION);\n{code}}}\n"
-    );
-    write(&out, &[("abi.c", &program)]);
-    let program = compile(&out, &out.join("abi.c"), "c11", "clang", &["-std=c11"], &[]);
-    let printed = stdout(&mut Command::new(program));
-    printed.lines().map(String::from).chain(functions).collect()
+    let linked = stable.union(&internal).filter(|line| line.starts_with("function "));
+    assert_eq!(linked.count(), exported.len());
+
+    let variants = own("EnumDecl").flat_map(|node| children(node, "EnumConstantDecl"));
+    let mut constants = BTreeSet::from_iter(variants.map(|node| name_of(node).to_owned()));
+    constants.extend(clang(&["-dM", "-E"]).lines().filter_map(shared_macro));
+
+    let mut structs = Vec::from_iter(own("RecordDecl"));
+    structs.retain(|node| node["completeDefinition"] == true);
+    let revision = headers::internal_revision().to_string();
+    let parts = [(stable, "DERRNO_ABI_VERSION", false), (internal, &revision, true)];
+    parts.map(|(functions, version, wants_internal)| {
+        // A struct that both kinds of function use is stable.
+        let prototypes = String::from_iter(functions.iter().map(String::as_str));
+        let used = structs.extract_if(.., |node| prototypes.contains(name_of(node)));
+        let mut code = String::from_iter(used.map(layout));
+        for name in constants.iter().filter(|it| is_internal(it) == wants_internal) {
+            code += &format!("printf(\"constant {name} %lld\\n\", (long long){name});\n");
+        }
+        let program = format!(
+            "{includes}#include <stdio.h>
+            int main(void) {{ printf(\"abi %d\\n\", {version});\n{code}}}\n"
+        );
+        write(&out, &[("abi.c", &program)]);
+        let program = compile(&out, &out.join("abi.c"), "c11", "clang", &["-std=c11"], &[]);
+        let printed = stdout(&mut Command::new(program));
+        printed.lines().map(String::from).chain(functions).collect()
+    })
 }
 
 /// Returns the struct's name if the line describes a struct that may grow.
@@ -194,18 +239,31 @@ fn breaking_changes(snapshot: &[&str], current: &[String]) -> Vec<String> {
 
 #[test]
 fn the_abi_only_grows() {
-    let (snapshot, current) = (read(FILE), snapshot_lines());
+    let [stable, internal] = snapshot_lines();
+    let version: u32 = stable[0]["abi ".len()..].parse().expect("a number");
+    let mut readelf = Command::new("readelf");
+    let dynamic = stdout(readelf.arg("-d").arg(library().join("libderrno.so")));
+    assert!(
+        dynamic.contains(&format!("[libderrno.so.{}]", version - 1)),
+        "the soname must change together with DERRNO_ABI_VERSION"
+    );
+    let new_revision = "increase the number in DERRNO_INTERNAL_() and in ffi/src/lib.rs";
+    check(STABLE, &stable, "this is stable, so revert the change");
+    check(INTERNAL, &internal, new_revision);
+}
+
+fn check(file: &str, current: &[String], advice: &str) {
+    let snapshot = read(file);
     let snapshot: Vec<&str> = snapshot.lines().collect();
-    let breaking_changes = breaking_changes(&snapshot, &current);
+    let breaking_changes = breaking_changes(&snapshot, current);
     assert!(
         breaking_changes.is_empty(),
-        "existing binaries would break; revert the change, or increase DERRNO_ABI_VERSION in \
-         ffi/src/names.rs:\n{}",
+        "existing binaries would break; {advice}:\n{}",
         breaking_changes.join("\n")
     );
     if write_mode() {
         let text = current.join("\n") + "\n";
-        return std::fs::write(root(FILE), text).expect("the snapshot can be written");
+        return std::fs::write(root(file), text).expect("the snapshot can be written");
     }
     let new = Vec::from_iter(
         current
@@ -218,11 +276,34 @@ fn the_abi_only_grows() {
     );
 }
 
+#[test]
+fn with_headers_of_another_revision_only_the_stable_functions_link() {
+    let out = scratch("abi-revision");
+    let other = read("include/derrno.h").replace("##_internal", "##_internal9");
+    let retry = "struct derrno_retry r; DERRNO_RETRY(&r, .operation = DERRNO_OP_READ) break;";
+    let log = "struct derrno_frame frame; derrno_log_peek(&frame);";
+    for (body, is_stable) in [("derrno_classify(derrno_ok());", true), (retry, false), (log, false)] {
+        let program = format!(
+            "#include <derrno/log.h>\n#include <derrno/retry.h>\nDERRNO_LOG_DEFINE(4);\n\
+             int main(void) {{ {body} }}\n"
+        );
+        write(&out, &[("other/derrno.h", &other), ("main.c", &program)]);
+        let links = |first: &str| {
+            let mut cc = Command::new("cc");
+            cc.current_dir(&out).args(["-O1", "-fwhole-program", first, "-I"]);
+            let output = cc.arg(root("include")).arg("main.c").args(archive()).output();
+            output.expect("cc runs").status.success()
+        };
+        assert!(links("-I."), "{body}");
+        assert_eq!(links("-Iother"), is_stable, "{body}");
+    }
+}
+
 /// The library copies such a struct as bytes, so a field that later took the place of padding would
 /// receive uninitialized memory from an older library.
 #[test]
 fn a_struct_that_may_grow_has_no_padding() {
-    let snapshot = read(FILE);
+    let snapshot = read(STABLE);
     let structs: Vec<_> = snapshot
         .lines()
         .filter_map(|line| Some((growing(line)?, line)))

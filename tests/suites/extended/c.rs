@@ -9,7 +9,7 @@ use std::process::Command;
 use derrno::Domain;
 use derrno_tests::c::{STANDARDS, archive, compile, inline_lookups, write};
 use derrno_tests::catalog::rows;
-use derrno_tests::headers::functions;
+use derrno_tests::headers::{functions, symbol};
 use derrno_tests::workspace::{installed, library, root, run, scratch, stdout};
 
 #[test]
@@ -110,7 +110,7 @@ fn verdicts_do_not_link_names_and_names_do_not_link_messages() {
     let texts = [row.name(), row.message()].map(|text| text.expect("a listed code"));
     let empty = linked(&out, "return n;").len();
     for (call, expected) in [
-        ("derrno_may_retry(derrno_classify(code), 0)", [false, false]),
+        ("derrno_may_retry(derrno_classify(code), DERRNO_OP_READ)", [false, false]),
         (
             "*derrno_name(code) + (int)derrno_format(NULL, 0, code)",
             [true, false],
@@ -157,7 +157,7 @@ fn a_shared_library_that_embeds_the_archive_exports_none_of_its_symbols() {
 
 /// Copies the shared library to a file named after its soname, as an installer would, and returns
 /// the new path.
-fn soname_link(out: &Path, library: &Path) -> PathBuf {
+pub(crate) fn soname_link(out: &Path, library: &Path) -> PathBuf {
     let link = out.join("libderrno.so.0");
     std::fs::copy(library, &link).expect("the library can be copied");
     link
@@ -272,6 +272,7 @@ fn declared() -> BTreeSet<String> {
     let accessors = "kind advice effect doubt severity origin lost is_ok is_unlisted succeeded \
                      in_doubt";
     linked
+        .map(|name| symbol(&name))
         .chain(accessors.split(' ').map(|name| format!("derrno_{name}")))
         .collect()
 }
@@ -290,7 +291,7 @@ pub(crate) fn exported_functions() -> BTreeSet<String> {
     defined_symbols("-D", &library().join("libderrno.so"))
 }
 
-/// A trailing underscore marks a name as private, but whatever a program links to is part of the ABI.
+/// A trailing underscore marks a name as private, but only `DERRNO_INTERNAL_()` lets a symbol change.
 #[test]
 fn the_library_exports_no_private_symbol() {
     let mut symbols = exported_functions();

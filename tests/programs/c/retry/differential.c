@@ -23,20 +23,8 @@ KEEP(derrno_request_missing_facts);
 KEEP(derrno_retry_after_http);
 KEEP(derrno_retry_after_grpc);
 KEEP(derrno_retry_after_fluss);
-#define derrno_request_init c_derrno_request_init
-#define derrno_request_poll c_derrno_request_poll
-#define derrno_request_report_success c_derrno_request_report_success
-#define derrno_request_report_failure c_derrno_request_report_failure
-#define derrno_request_report_verification c_derrno_request_report_verification
-#define derrno_request_report_misuse c_derrno_request_report_misuse
-#define derrno_request_attempts c_derrno_request_attempts
-#define derrno_request_lost c_derrno_request_lost
-#define derrno_request_cancel c_derrno_request_cancel
-#define derrno_request_outcome c_derrno_request_outcome
-#define derrno_request_doubt c_derrno_request_doubt
-#define derrno_request_stop_reason c_derrno_request_stop_reason
-#define derrno_request_lost_leader c_derrno_request_lost_leader
-#define derrno_request_missing_facts c_derrno_request_missing_facts
+#undef DERRNO_INTERNAL_
+#define DERRNO_INTERNAL_(name) c_##name
 #define derrno_retry_after_http c_derrno_retry_after_http
 #define derrno_retry_after_grpc c_derrno_retry_after_grpc
 #define derrno_retry_after_fluss c_derrno_retry_after_fluss

@@ -4,6 +4,7 @@ use std::process::Command;
 
 use derrno::Verdict;
 use derrno::retry::{Budget, Failure, Options, Outcome, Request, Step, Verification};
+use derrno_tests::headers::symbol;
 use derrno_tests::retry::State;
 use derrno_tests::workspace::{root, run, scratch};
 use libloading::Library;
@@ -111,7 +112,7 @@ impl C {
             macro_rules! load {
                 ($($name:ident)*) => { C {
                     $($name: *library
-                        .get(concat!("derrno_request_", stringify!($name)).as_bytes())
+                        .get(symbol(concat!("derrno_request_", stringify!($name))).as_bytes())
                         .expect(stringify!($name)),)*
                     _library: library,
                 } };

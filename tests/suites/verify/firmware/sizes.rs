@@ -402,7 +402,7 @@ fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
         std::fs::read_to_string(out.join("engine.ci")).expect("gcc writes it beside the object");
     let flash = elf.flash_bytes();
     let [report, poll] = ["derrno_request_report_failure", "derrno_request_poll"]
-        .map(|name| stack_usage(&graph, name));
+        .map(|name| stack_usage(&graph, &derrno_tests::headers::symbol(name)));
     check_guide_block(
         "engine-c",
         &format!(
