@@ -20,11 +20,11 @@ static void report(struct derrno_retry *retry, struct derrno_status status) {
     derrno_retry_report_attempt(retry, attempt);
 }
 
-enum derrno_outcome insert(struct client *client, int id, uint32_t facts) {
+enum derrno_outcome insert(struct client *client, int id, bool resumed) {
     char sql[80];
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d) ON CONFLICT (id) DO NOTHING", id);
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = 30000, .facts = facts,
+    DERRNO_RETRY(&retry, .timeout_ms = 30000, .resumed = resumed, .dedup_window_ms = DERRNO_FOREVER,
                  .operation = DERRNO_OP_UNIQUE | DERRNO_OP_TRANSACTION | DERRNO_OP_NEW_SESSION) {
         if (client_connect(client) == CLIENT_OK) report(&retry, exec(client, sql));
         else derrno_retry_report_unsent(&retry, derrno_no_response());
@@ -33,12 +33,12 @@ enum derrno_outcome insert(struct client *client, int id, uint32_t facts) {
 }
 
 // The order's key also protects the update: changes() is 0 if the order was already stored.
-enum derrno_outcome insert_and_count(struct client *client, int id, uint32_t facts) {
+enum derrno_outcome insert_and_count(struct client *client, int id, bool resumed) {
     char sql[80];
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d) ON CONFLICT (id) DO NOTHING", id);
     const char *steps[] = {"BEGIN", sql, "UPDATE totals SET orders = orders + changes()", NULL};
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = 30000, .facts = facts,
+    DERRNO_RETRY(&retry, .timeout_ms = 30000, .resumed = resumed, .dedup_window_ms = DERRNO_FOREVER,
                  .operation = DERRNO_OP_UNIQUE | DERRNO_OP_TRANSACTION | DERRNO_OP_NEW_SESSION) {
         if (client_connect(client) != CLIENT_OK) {
             derrno_retry_report_unsent(&retry, derrno_no_response());

@@ -1,5 +1,5 @@
-// Ways to insert one row. Each has a 30-second timeout and returns the outcome that it would
-// report.
+// Ways to insert one row. Each returns the outcome that it would report, by default within 30
+// seconds.
 #ifndef INSERT_H
 #define INSERT_H
 
@@ -7,13 +7,13 @@
 
 #include "client.h"
 
-// insert.c. Pass DERRNO_FACT_RESENT if an earlier call with this ID ended in doubt.
+// insert.c. Set `resumed` if an earlier call with this ID ended in doubt.
 extern const char SCHEMA[];
-enum derrno_outcome insert(struct client *client, int id, uint32_t facts);
-enum derrno_outcome insert_and_count(struct client *client, int id, uint32_t facts);
+enum derrno_outcome insert(struct client *client, int id, bool resumed);
+enum derrno_outcome insert_and_count(struct client *client, int id, bool resumed);
 
 // without_key.c
-enum derrno_outcome exec_without_key(struct client *client, const char *sql);
+enum derrno_outcome exec_without_key(struct client *client, const char *sql, int32_t timeout_ms);
 enum derrno_outcome insert_without_key(struct client *client, int id);
 
 // without_derrno.c

@@ -5,9 +5,9 @@
 
 #include "insert.h"
 
-enum derrno_outcome exec_without_key(struct client *client, const char *sql) {
+enum derrno_outcome exec_without_key(struct client *client, const char *sql, int32_t timeout_ms) {
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = 30000,
+    DERRNO_RETRY(&retry, .timeout_ms = timeout_ms,
                  .operation = DERRNO_OP_SINGLE_WRITE | DERRNO_OP_NEW_SESSION) {
         if (derrno_retry_lost_leader(&retry) ||
             derrno_lost_includes(derrno_retry_lost(&retry), DERRNO_LOST_LINK)) {
@@ -26,5 +26,5 @@ enum derrno_outcome exec_without_key(struct client *client, const char *sql) {
 enum derrno_outcome insert_without_key(struct client *client, int id) {
     char sql[64];
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
-    return exec_without_key(client, sql);
+    return exec_without_key(client, sql, 30000);
 }

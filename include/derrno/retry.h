@@ -14,6 +14,14 @@
 //     case DERRNO_IN_DOUBT: // it may have been applied
 //     }
 //
+// DERRNO_FAILED means "not applied" only if the operation is true. For DERRNO_OP_SINGLE_WRITE, the
+// body makes one write, builds it inside the attempt, waits for its acknowledgment, and that write
+// is the last thing that can fail.
+//
+// Only an acknowledgment counts as a success. A call that merely queues a request, such as
+// js_PublishAsync() or zoo_acreate(), also succeeds if the server is down, so do not report its
+// result as the request's.
+//
 // The loop does not allocate and needs no cleanup. Firmware must supply a port, which defines
 // DERRNO_NOW_MS() and related macros. Only one thread at a time may use a struct derrno_retry. No
 // pointer argument may be NULL unless its description says so.
@@ -85,6 +93,7 @@ struct derrno_retry_options {
     // DERRNO_OP_UNIQUE, it also calls it if the key is rejected, so calling again with the same key
     // succeeds. Like an attempt, it must first replace what was lost; see derrno_retry_lost().
     enum derrno_verification (*verify)(const struct derrno_retry *retry, void *arg);
+    // Passed to `verify` and `on_retry`. Use it to return a value that `verify` reads.
     void *arg;
     // The shortest and the longest pause before a retry. A server can still ask for a longer one. A
     // longest pause of zero sets no limit beyond that of the backoff.
@@ -103,6 +112,9 @@ struct derrno_retry_options {
     // soon as the attempt in flight is reported. A signal handler can set the flag directly;
     // another thread must use an atomic store.
     const volatile int *cancel_on;
+    // Called immediately before each resend, with the number of attempts so far and the status of
+    // the last one, for logging or counting.
+    void (*on_retry)(uint32_t attempts, struct derrno_status last, void *arg);
 };
 
 // The result of an attempt, for derrno_retry_report_attempt(). Only `status` is required.
@@ -127,8 +139,23 @@ struct derrno_retry {
     bool awaiting_report_;
     struct derrno_budget *budget_;
     enum derrno_verification (*verify_)(const struct derrno_retry *retry, void *arg);
+    void (*on_retry_)(uint32_t attempts, struct derrno_status last, void *arg);
     void *arg_;
     const volatile int *cancel_on_;
+};
+
+// How a request ended. derrno_retry_result() and the ready-made calls return it.
+struct derrno_result {
+    enum derrno_outcome outcome;
+    enum derrno_stop_reason stop_reason;
+    uint32_t attempts;
+    // The result of the last attempt, or all zeros if there is none. It does not show whether the
+    // request was applied, because an earlier attempt may have been.
+    struct derrno_status status;
+    // The DERRNO_DOUBT_* reasons of all attempts.
+    uint32_t doubt;
+    // If the request is in doubt only for want of facts, these are their DERRNO_FACT_* values.
+    uint32_t missing_facts;
 };
 
 // What an event loop should do next; see derrno_retry_poll().
@@ -277,6 +304,7 @@ static inline void derrno_retry_init(struct derrno_retry *retry,
     retry->facts_ = converted.facts;
     retry->budget_ = options.budget;
     retry->verify_ = options.verify;
+    retry->on_retry_ = options.on_retry;
     retry->arg_ = options.arg;
     retry->cancel_on_ = options.cancel_on;
     derrno_request_init(&retry->request_, &converted, derrno_port_now_());
@@ -294,6 +322,7 @@ static inline void derrno_retry_init(struct derrno_retry *retry,
 // not attributed to the next.
 static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *retry) {
     struct derrno_retry_step step = {DERRNO_FINISHED, 0};
+    const uint32_t attempts = derrno_request_attempts(&retry->request_);
     uint32_t next;
     if (!retry->running_) derrno_request_report_misuse(&retry->request_);
     while ((next = derrno_retry_advance_(retry)) == DERRNO_POLL_VERIFY) {
@@ -304,6 +333,11 @@ static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *re
         retry->running_ = false;
     } else if (next == DERRNO_POLL_SEND) {
         step.action = DERRNO_SEND;
+        // The first attempt and a continuation are not resends.
+        if (retry->on_retry_ && attempts > 0 &&
+            derrno_request_attempts(&retry->request_) != attempts) {
+            retry->on_retry_(attempts, retry->status_, retry->arg_);
+        }
     } else {
         step.action = DERRNO_WAIT;
         step.wait_ms =
@@ -401,15 +435,36 @@ static inline struct derrno_status derrno_retry_status(const struct derrno_retry
     return retry->status_;
 }
 
-// Formats the outcome for use in a log message, for example "done after 2 attempts" or "in doubt
+// Returns everything that is known about how a request ended.
+static inline struct derrno_result derrno_retry_result(const struct derrno_retry *retry) {
+    const uint32_t missing = derrno_request_missing_facts(&retry->request_);
+    const struct derrno_result result = {
+        derrno_retry_outcome(retry), derrno_retry_stop_reason(retry), derrno_retry_attempts(retry),
+        retry->status_, derrno_request_doubt(&retry->request_), missing << DERRNO_FACT_SHIFT_};
+    return result;
+}
+
+// Internal, for the ready-made calls: the result of a call that stops before its first attempt.
+static inline struct derrno_result derrno_not_started_(enum derrno_stop_reason reason,
+                                                       struct derrno_status status, bool resumed) {
+    const struct derrno_result result = {resumed ? DERRNO_IN_DOUBT : DERRNO_FAILED, reason, 0,
+                                         status, resumed ? DERRNO_DOUBT_UNKNOWN : 0, 0};
+    return result;
+}
+
+// Internal, for the ready-made calls: applies the default to a timeout.
+static inline int32_t derrno_call_timeout_(int32_t ms) { return ms == 0 ? 30000 : ms; }
+
+// Formats a result for use in a log message, for example "done after 2 attempts" or "in doubt
 // after 1 attempt (a retry could apply the request twice): zookeeper:-4 CONNECTIONLOSS". If the
-// reasons for doubt are known, the sentence of derrno_doubt_message() follows.
+// reasons for doubt are known, the sentence of derrno_doubt_message() and the missing facts follow.
 //
 // Like snprintf(), this function truncates its output to `size` bytes including the NUL and returns
 // the full length. `buffer` may be NULL. Using this function links in the names of
 // all codes, so a vendored copy must be generated with --names.
-static inline size_t derrno_retry_format(char *buffer, size_t size,
-                                         const struct derrno_retry *retry) {
+static inline size_t derrno_result_format(char *buffer, size_t size, struct derrno_result result) {
+    static const char *const facts[] = {"sent_once", "single_step", "unreplicated",
+                                        "before_commit"};
     static const char *const reasons[] = {
         "",
         "the error is not retryable",
@@ -425,16 +480,16 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
         "the server may have forgotten the key",
         "the retry budget is exhausted",
     };
-    const enum derrno_outcome outcome = derrno_retry_outcome(retry);
+    const enum derrno_outcome outcome = result.outcome;
     const char *word = outcome == DERRNO_DONE     ? "done"
                        : outcome == DERRNO_FAILED ? "failed"
                                                   : "in doubt";
-    const size_t reason = derrno_request_stop_reason(&retry->request_);
-    const uint8_t doubt = derrno_request_doubt(&retry->request_);
-    const struct derrno_status last = retry->status_;
+    const char *separator = " Facts that would settle this, if true: ";
+    const size_t reason = DERRNO_CAST(size_t, result.stop_reason);
+    const uint32_t doubt = result.doubt, attempts = result.attempts;
+    const struct derrno_status last = result.status;
     char digits[11] = {0}, *first = &digits[10];
     size_t length, written;
-    const uint32_t attempts = derrno_retry_attempts(retry);
     uint32_t rest = attempts;
     do {
         *--first = DERRNO_CAST(char, '0' + rest % 10);
@@ -467,7 +522,19 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
         length = derrno_retry_append_(buffer, size, length, ". ");
         length = derrno_retry_append_(buffer, size, length, derrno_doubt_message(v));
     }
-    return length;
+    for (size_t i = 0; i < sizeof facts / sizeof *facts; i++) {
+        if (!(result.missing_facts & DERRNO_FACT_SENT_ONCE << i)) continue;
+        length = derrno_retry_append_(buffer, size, length, separator);
+        length = derrno_retry_append_(buffer, size, length, facts[i]);
+        separator = ", ";
+    }
+    return derrno_retry_append_(buffer, size, length, result.missing_facts ? "." : "");
+}
+
+// Calls derrno_result_format() with the result of a loop.
+static inline size_t derrno_retry_format(char *buffer, size_t size,
+                                         const struct derrno_retry *retry) {
+    return derrno_result_format(buffer, size, derrno_retry_result(retry));
 }
 
 #endif

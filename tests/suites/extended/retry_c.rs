@@ -96,6 +96,13 @@ fn misuse_never_gives_a_wrong_outcome() {
 }
 
 #[test]
+fn the_loop_passes_the_shared_cases() {
+    let (out, flags) = (scratch("retry-cases"), ["-std=c99"]);
+    let program = compile(&out, &source("cases.c"), "a", "gcc", &flags, &archive());
+    run(Command::new(program).arg(root("tests/data/cases")));
+}
+
+#[test]
 fn random_call_sequences_never_block_spin_or_report_a_wrong_outcome() {
     let out = scratch("retry-sequences");
     let library = with_library(&out, "sequences.c", "gcc", &["-std=c99", "-O1"]);

@@ -64,7 +64,37 @@ static void attempts_and_options() {
     CHECK(reading(duration<double>(1.5)).get().timeout_ms == 1500);
 }
 
+static void a_value_comes_from_the_request_or_from_verify() {
+    const derrno::retry_options options(seconds(30), DERRNO_OP_SINGLE_WRITE);
+    derrno_status status = OK;
+    derrno_verification answer = DERRNO_FOUND;
+    const auto request = [&] { return std::make_pair(status, std::string("sent")); };
+    const auto verify = [&] { return std::make_pair(answer, "read"); };
+    CHECK(derrno::retry_value(options, request).value() == "sent");
+    CHECK(derrno::retry_value(options, request, verify).value() == "sent");
+    status = LOST;
+    CHECK(derrno::retry_value(options, request, verify).value() == "read");
+    answer = DERRNO_NOT_FOUND;
+    const auto result = derrno::retry_value(options, request, verify);
+    CHECK(result.outcome() == DERRNO_IN_DOUBT && result.value().empty());
+}
+
+static void a_resumed_request_reports_its_retries() {
+    std::string log;
+    const auto options = derrno::retry_options(seconds(30), DERRNO_OP_UNIQUE)
+                             .on_retry([&](std::uint32_t attempts, derrno_status last) {
+                                 log += std::to_string(attempts) + derrno_name(last);
+                             });
+    const auto result =
+        derrno::retry(options.resumed(seconds(0)), [&] { return log.empty() ? REFUSED : INVALID; });
+    CHECK(result.outcome() == DERRNO_IN_DOUBT && result.attempts() == 2 && log == "1ECONNREFUSED");
+    CHECK(reason(options.resumed()) == DERRNO_STOP_INVALID_OPTIONS);
+    CHECK(reason(options.resumed(seconds(60))) == DERRNO_STOP_DEDUP_WINDOW);
+}
+
 int main() {
+    a_value_comes_from_the_request_or_from_verify();
+    a_resumed_request_reports_its_retries();
     callbacks_can_ask_what_was_lost();
     an_exception_propagates();
     attempts_and_options();

@@ -233,6 +233,18 @@ static void format(void) {
     CHECK(length == strlen(whole) &&
           strstr(whole, "EISDIR. Nothing was written, unless an earlier step"));
 
+    char wanting[300];
+    struct derrno_retry earlier = retry;
+    RUN(derrno_from_errno(EEXIST), OK, WRITE);
+    CHECK(derrno_retry_result(&retry).missing_facts == DERRNO_FACT_SENT_ONCE);
+    struct derrno_result result = derrno_retry_result(&retry);
+    result.missing_facts |= DERRNO_FACT_UNREPLICATED | DERRNO_FACT_BEFORE_COMMIT;
+    derrno_result_format(wanting, sizeof wanting, result);
+    CHECK_STR(strstr(wanting, "twice. Facts"), "twice. Facts that would settle this, if true: "
+                                               "sent_once, unreplicated, before_commit.");
+    CHECK(!strstr(whole, "Facts"));
+    retry = earlier;
+
     CHECK(derrno_retry_format(NULL, 10, &retry) == length);
     char untouched[] = "x";
     CHECK(derrno_retry_format(untouched, SIZE_MAX, &retry) == length && untouched[0] == 'x');
@@ -242,6 +254,22 @@ static void format(void) {
         CHECK(derrno_retry_format(part, size, &retry) == length);
         CHECK(memcmp(part, whole, size - 1) == 0 && part[size - 1] == '\0' && part[size] == '#');
     }
+}
+
+static void count_retry(uint32_t attempts, struct derrno_status last, void *arg) {
+    CHECK(attempts == ++*(uint32_t *)arg && last.native == REFUSED.native);
+}
+
+static void on_retry_precedes_each_resend(void) {
+    uint32_t calls = 0, bodies = 0;
+    RUN(REFUSED, REFUSED, WRITE, .timeout_ms = 1000, .on_retry = count_retry, .arg = &calls);
+    CHECK(calls > 1 && calls == derrno_retry_attempts(&retry) - 1);
+    calls = 0;
+    const struct derrno_status unfinished = derrno_from_gai(DERRNO_GAI_EAI_INPROGRESS);
+    DERRNO_RETRY(&retry, WRITE, .timeout_ms = 1000, .on_retry = count_retry, .arg = &calls) {
+        derrno_retry_report(&retry, bodies++ == 0 ? unfinished : OK);
+    }
+    CHECK(bodies == 2 && calls == 0);
 }
 
 static void budget(void) {
@@ -279,6 +307,7 @@ int main(void) {
     retry_after();
     event_loop();
     format();
+    on_retry_precedes_each_resend();
     budget();
     a_rejected_key_is_verified();
     return finish();
