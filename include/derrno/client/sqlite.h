@@ -103,4 +103,14 @@ static inline struct derrno_status derrno_from_sqlite(sqlite3 *db, int rc) {
     return code;
 }
 
+// C evaluates arguments in an unspecified order. This macro ensures that a nested call, such as
+// sqlite3_open(path, &db), finishes before `db` is read.
+#ifdef __GNUC__
+#define derrno_from_sqlite(db, rc) \
+    __extension__({ \
+        const int derrno_rc_ = (rc); \
+        (derrno_from_sqlite)(db, derrno_rc_); \
+    })
+#endif
+
 #endif

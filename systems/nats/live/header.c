@@ -20,7 +20,7 @@ static struct derrno_status publish(const char *what, const char *subject, jsPub
     jsErrCode why = 0;
     jsPubAck *ack = NULL;
     const natsStatus status = js_Publish(&ack, js, subject, "", 0, options, &why);
-    const struct derrno_status code = derrno_from_nats_publish(status, ack, &why);
+    const struct derrno_status code = derrno_from_nats_publish(status, &ack, &why);
     jsPubAck_Destroy(ack);
     advise(what, code);
     return code;

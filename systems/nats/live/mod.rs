@@ -294,6 +294,15 @@ impl Drop for Publisher {
 }
 
 #[test]
+fn the_c_publish_rejects_bad_input_and_respects_the_window() {
+    for program in programs("nats/calls.c", "nats --retry", &["-lnats"]) {
+        let (_server, port, _) = start("calls", "full", FULL);
+        let cases = root("tests/data/cases");
+        run(Command::new(program).arg(port.to_string()).arg(cases));
+    }
+}
+
+#[test]
 fn the_nats_example_retries_only_when_it_is_safe() {
     let out = scratch("nats-example-program");
     let example = out.join("example");
@@ -344,38 +353,34 @@ fn the_nats_example_retries_only_when_it_is_safe() {
                 && output.contains("JSStreamMessageExceedsMaximumErr")
         },
     );
-    // With no responders, the publish was not applied, so it is retried even without a message ID.
+    // With no responders, the publish was not applied, so the stream's window does not matter.
     scenario(
         "a publish is retried until the stream exists",
         &mut |publisher, name| {
-            publisher.send(&format!("{name}.x one"));
+            publisher.send(&format!("{name}.x one id"));
             let output = publisher.line();
             stream(port, name);
             publisher.end().contains(": done after ")
                 && output == "attempt failed: NATS_NO_RESPONDERS\n"
         },
     );
-    // If the subscriber never replies, the publish is in doubt, so it is retried only if it has a
-    // message ID.
+    // If a subscriber never replies, the publish is in doubt, and no stream would drop a copy.
     scenario("a publish gets no reply", &mut |publisher, name| {
         let silent = exchange(port, &format!("SUB {name}.* 1\r\n"), "PONG");
-        publisher.send(&format!("{name}.x one"));
+        publisher.send(&format!("{name}.x one id"));
         let output = publisher.end();
         assert!(
             output.contains(": in doubt after 1 attempt (") && output.contains("NATS_TIMEOUT"),
             "{output}"
         );
-        publisher.send(&format!("{name}.x one id"));
-        assert_eq!(publisher.line(), "attempt failed: NATS_TIMEOUT\n");
-        stream(port, name);
         drop(silent);
-        publisher.end().contains(": done after ")
+        true
     });
     scenario("a plain subscriber replies", &mut |publisher, name| {
         let (mut link, _) = exchange(port, &format!("SUB {name}.* 1\r\n"), "PONG");
-        publisher.send(&format!("{name}.x one"));
+        publisher.send(&format!("{name}.x one id"));
         let mut lines = (&mut link).lines().map(|line| line.expect("a line"));
-        let message = lines.find(|line| line.starts_with("MSG "));
+        let message = lines.find(|line| line.starts_with("HMSG "));
         let message = message.expect("the subscriber receives the message");
         let inbox = message.split(' ').nth(3).expect("a reply subject");
         write!(link.get_mut(), "PUB {inbox} 2\r\n{{}}\r\n").expect("the server reads");

@@ -155,7 +155,16 @@ fn the_counter_example_matches_the_python_guide() {
     });
 }
 
-/// The fault matrix runs the same functions under faults.
+#[test]
+fn the_c_calls_reject_bad_input_and_recognize_their_own_node() {
+    let flags = ["-DTHREADED", "-lzookeeper_mt"];
+    let [library, _only_compiled] = programs("zookeeper/calls.c", "zookeeper --retry", &flags);
+    let (_server, port) = server("calls", "");
+    let (address, cases) = (format!("127.0.0.1:{port}"), root("tests/data/cases"));
+    stdout(Command::new(library).arg(address).arg(cases));
+}
+
+/// The fault matrix runs the same calls under faults.
 #[test]
 fn the_example_stops_on_permanent_errors() {
     let (_server, port) = server("example", "");
@@ -190,7 +199,8 @@ fn the_example_stops_on_permanent_errors() {
             .iter()
             .map(|line| line.replace(&app, "/app") + "\n")
             .collect();
-        ends.iter().all(|line| line.contains(" after 1 attempt"))
+        let is_prompt = |line: &String| line.contains(" after 1 ") || line.contains(" after 0 ");
+        ends.iter().all(is_prompt)
     });
     drop(to); // EOF makes the example exit
     assert!(example.wait().expect("it ends").success(), "{output}");

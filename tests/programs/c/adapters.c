@@ -148,6 +148,36 @@ static void nats(void) {
     CHECK_IN_DOUBT(derrno_from_nats_publish(NATS_OK, NULL, NULL));
 }
 
+static natsStatus acknowledge(jsPubAck **ack) {
+    static jsPubAck stored = {.Sequence = 1};
+    *ack = &stored;
+    return NATS_OK;
+}
+
+static natsStatus fail_without_a_code(jsErrCode *error) {
+    *error = 0;
+    return NATS_ERR;
+}
+
+static int fail_in_a_new_connection(sqlite3 **db) {
+    sqlite3_open(":memory:", db);
+    return sqlite3_exec(*db, "CREATE TABLE t (n NOT NULL); INSERT INTO t VALUES (NULL)", 0, 0, 0);
+}
+
+// GCC and Clang evaluate arguments in opposite orders.
+static void a_nested_call_finishes_before_its_output_is_read(void) {
+    jsPubAck *ack = NULL;
+    CHECK(derrno_succeeded(derrno_from_nats_publish(acknowledge(&ack), &ack, NULL)));
+    jsErrCode error = JSStreamNotFoundErr;
+    CHECK_IN_DOUBT(derrno_from_nats(fail_without_a_code(&error), &error));
+    error = JSStreamNotFoundErr;
+    CHECK_IN_DOUBT(derrno_from_nats_client(fail_without_a_code(&error), error, NULL));
+    sqlite3 *db = NULL;
+    CHECK(derrno_from_sqlite(db, fail_in_a_new_connection(&db)).native ==
+          SQLITE_CONSTRAINT_NOTNULL);
+    sqlite3_close(db);
+}
+
 static void zookeeper(void) {
     CHECK_IN_DOUBT(derrno_from_zookeeper(NULL, ZCONNECTIONLOSS));
     CHECK(derrno_zookeeper_ready(NULL) == ZINVALIDSTATE &&
@@ -172,6 +202,7 @@ int main(void) {
     sqlite();
     sqlite_unfinished_and_partial_writes();
     nats();
+    a_nested_call_finishes_before_its_output_is_read();
     zookeeper();
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;

@@ -68,7 +68,7 @@ fn client_headers_compile_alone_in_every_standard() {
             command
                 .arg("-I")
                 .arg(root("include"))
-                .args(["-I/usr/include/postgresql"]);
+                .args(["-I/usr/include/postgresql", "-DTHREADED"]);
             run(command
                 .args(if compiler == "g++" {
                     &["-x", "c++"][..]

@@ -40,6 +40,7 @@ pub(crate) fn files(data: &Data) -> Vec<(String, String)> {
         let mut declarations = declarations(system);
         match system {
             "dqlite" => declarations += include_str!("../../../ffi/templates/dqlite.h"),
+            "nats" => declarations += include_str!("../../../ffi/templates/nats.h"),
             "errno" => declarations += &errno_functions(errno, &data.platforms),
             _ => {}
         }

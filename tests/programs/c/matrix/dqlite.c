@@ -13,10 +13,10 @@ static bool open_client(void) {
 
 static void close_client(void) { client_close(&client); }
 
-static enum derrno_outcome perform(const char *write, const char *key, uint32_t facts) {
-    if (is(write, "recipe")) return insert(&client, atoi(key), facts);
-    if (is(write, "transaction")) return insert_and_count(&client, atoi(key), facts);
+static enum derrno_outcome perform(const char *write, const char *key) {
+    if (is(write, "recipe")) return insert(&client, atoi(key), resumed);
+    if (is(write, "transaction")) return insert_and_count(&client, atoi(key), resumed);
     char sql[80];
     snprintf(sql, sizeof sql, "INSERT INTO log VALUES (%s)", key);
-    return exec_without_key(&client, sql);
+    return exec_without_key(&client, sql, loop_timeout_ms);
 }

@@ -47,12 +47,12 @@ static struct derrno_status attempt(const char *write, const char *sql) {
     return status;
 }
 
-static enum derrno_outcome perform(const char *write, const char *key, uint32_t facts) {
-    if (is(write, "recipe")) return insert_order(conn, key, key, timeout_ms, facts);
+static enum derrno_outcome perform(const char *write, const char *key) {
+    if (is(write, "recipe")) return insert_order(conn, key, key, timeout_ms, resumed);
     char sql[80];
     snprintf(sql, sizeof sql, "INSERT INTO orders (item) VALUES (%s)", key);
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = 30000,
+    DERRNO_RETRY(&retry, .timeout_ms = loop_timeout_ms,
                  .operation = DERRNO_OP_TRANSACTION | DERRNO_OP_NEW_SESSION) {
         if (derrno_libpq_ready(conn, &retry)) {
             derrno_retry_report(&retry, attempt(write, sql));

@@ -18,8 +18,30 @@ static void close_client(void) {
     jetstream = NULL, connection = NULL;
 }
 
-static enum derrno_outcome perform(const char *write, const char *key, uint32_t facts) {
+static struct derrno_result publish_without_id(const char *subject, const char *text) {
+    struct derrno_retry retry;
+    DERRNO_RETRY(&retry, .timeout_ms = loop_timeout_ms, .operation = DERRNO_OP_SINGLE_WRITE) {
+        if (natsConnection_IsReconnecting(connection)) { // nats.c would buffer the message
+            derrno_retry_report_unsent(&retry,
+                                       derrno_from_nats(NATS_CONNECTION_DISCONNECTED, NULL));
+            continue;
+        }
+        jsPubAck *ack = NULL;
+        jsErrCode error = 0;
+        const natsStatus status =
+            js_Publish(&ack, jetstream, subject, text, (int)strlen(text), NULL, &error);
+        derrno_retry_report(&retry, derrno_from_nats_publish(status, &ack, &error));
+        jsPubAck_Destroy(ack);
+    }
+    return derrno_retry_result(&retry);
+}
+
+static enum derrno_outcome perform(const char *write, const char *key) {
     char subject[200];
     snprintf(subject, sizeof subject, "%s.%s", name, key);
-    return publish(connection, jetstream, subject, key, is(write, "recipe") ? key : NULL, facts);
+    if (!is(write, "recipe")) return logged(publish_without_id(subject, key));
+    const struct derrno_jetstream js = {connection, jetstream, .on_retry = log_retry};
+    const int64_t first_sent_ms = resumed ? nats_Now() - key_age_ms : 0;
+    return logged(
+        derrno_jetstream_publish(&js, subject, key, strlen(key), key, first_sent_ms, NULL));
 }
