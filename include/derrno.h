@@ -33,8 +33,11 @@
 // vendor: if library
 // - Pass sizeof(*out) as `out_size`. Output structs may gain fields in later versions; an older
 //   library sets those fields to zero.
-// - The numbers of domains and codes never change. A minor release may correct a verdict;
-//   CHANGELOG.md lists such changes.
+//
+// This header and the systems' headers are stable: their numbers, types and functions never change.
+// A minor release may correct a verdict, and CHANGELOG.md lists such changes. Names that end in `_`
+// are internal. The retry loop, the ready-made calls and the logger may change in a minor release
+// before 1.0; a program that uses them either keeps working with a newer library or fails to link.
 // vendor: end
 #ifndef DERRNO_H
 #define DERRNO_H
@@ -44,6 +47,12 @@
 #include <stdint.h>
 
 #define DERRNO_VERSION "0.1.0"
+
+// vendor: if library
+// Internal: the symbol of a function that only derrno's own headers call. The number increases when
+// any of them changes, so that a program that was built with other headers fails to link.
+#define DERRNO_INTERNAL_(name) name##_internal1
+// vendor: end
 
 // Domain numbers from this value up are for custom tables.
 #define DERRNO_DOMAIN_FIRST_CUSTOM 0x0080
@@ -56,88 +65,108 @@
 #define DERRNO_HTTP_STATUS_OFFSET 344
 #define DERRNO_FIRST_HTTP_STATUS_ 400
 
-// Kind: what happened.
-#define DERRNO_KIND_OK 0
-#define DERRNO_KIND_UNKNOWN 1
-#define DERRNO_KIND_INVALID_ARGUMENT 2
-#define DERRNO_KIND_OUT_OF_RANGE 3
-#define DERRNO_KIND_TOO_LARGE 4
-#define DERRNO_KIND_MISUSE 5
-#define DERRNO_KIND_CONSTRAINT 6
-#define DERRNO_KIND_UNSUPPORTED 7
-#define DERRNO_KIND_UNAUTHENTICATED 8
-#define DERRNO_KIND_PERMISSION_DENIED 9
-#define DERRNO_KIND_TLS 10
-#define DERRNO_KIND_NOT_FOUND 11
-#define DERRNO_KIND_ALREADY_EXISTS 12
-#define DERRNO_KIND_FAILED_PRECONDITION 13
-#define DERRNO_KIND_READ_ONLY 14
-#define DERRNO_KIND_CONFLICT 15
-#define DERRNO_KIND_BUSY 16
-#define DERRNO_KIND_ABORTED 17
-#define DERRNO_KIND_FENCED 18
-#define DERRNO_KIND_OUT_OF_SEQUENCE 19
-#define DERRNO_KIND_SESSION_EXPIRED 20
-#define DERRNO_KIND_STALE_METADATA 21
-#define DERRNO_KIND_NOT_LEADER 22
-#define DERRNO_KIND_NO_LEADER 23
-#define DERRNO_KIND_LEADERSHIP_LOST 24
-#define DERRNO_KIND_NO_QUORUM 25
-#define DERRNO_KIND_UNAVAILABLE 26
-#define DERRNO_KIND_CONNECTION_LOST 27
-#define DERRNO_KIND_CLOSED 28
-#define DERRNO_KIND_TIMEOUT 29
-#define DERRNO_KIND_CANCELLED 30
-#define DERRNO_KIND_THROTTLED 31
-#define DERRNO_KIND_QUOTA_EXCEEDED 32
-#define DERRNO_KIND_EXHAUSTED 33
-#define DERRNO_KIND_IO 34
-#define DERRNO_KIND_CORRUPT 35
-#define DERRNO_KIND_PROTOCOL 36
-#define DERRNO_KIND_INTERNAL 37
+// Each field of a verdict has its own enum, so that compilers warn about a comparison with a
+// constant of another field, or with an outcome. A later version may add values.
+#ifdef __cplusplus
+#define DERRNO_OPEN_ENUM_ : unsigned
+#else
+#define DERRNO_OPEN_ENUM_
+#endif
 
-// Advice: what the caller should do.
-#define DERRNO_ADVICE_NONE 0
-#define DERRNO_ADVICE_RETRY_NOW 1
-#define DERRNO_ADVICE_BACKOFF 2
-#define DERRNO_ADVICE_REFRESH 3
-#define DERRNO_ADVICE_RECONNECT 4
-#define DERRNO_ADVICE_REDO 5
-#define DERRNO_ADVICE_FIX_REQUEST 6
-#define DERRNO_ADVICE_FIX_CONFIG 7
-#define DERRNO_ADVICE_STOP 8
-#define DERRNO_ADVICE_CONTINUE 9
+// What happened.
+enum derrno_kind DERRNO_OPEN_ENUM_ {
+    DERRNO_KIND_OK = 0,
+    DERRNO_KIND_UNKNOWN = 1,
+    DERRNO_KIND_INVALID_ARGUMENT = 2,
+    DERRNO_KIND_OUT_OF_RANGE = 3,
+    DERRNO_KIND_TOO_LARGE = 4,
+    DERRNO_KIND_MISUSE = 5,
+    DERRNO_KIND_CONSTRAINT = 6,
+    DERRNO_KIND_UNSUPPORTED = 7,
+    DERRNO_KIND_UNAUTHENTICATED = 8,
+    DERRNO_KIND_PERMISSION_DENIED = 9,
+    DERRNO_KIND_TLS = 10,
+    DERRNO_KIND_NOT_FOUND = 11,
+    DERRNO_KIND_ALREADY_EXISTS = 12,
+    DERRNO_KIND_FAILED_PRECONDITION = 13,
+    DERRNO_KIND_READ_ONLY = 14,
+    DERRNO_KIND_CONFLICT = 15,
+    DERRNO_KIND_BUSY = 16,
+    DERRNO_KIND_ABORTED = 17,
+    DERRNO_KIND_FENCED = 18,
+    DERRNO_KIND_OUT_OF_SEQUENCE = 19,
+    DERRNO_KIND_SESSION_EXPIRED = 20,
+    DERRNO_KIND_STALE_METADATA = 21,
+    DERRNO_KIND_NOT_LEADER = 22,
+    DERRNO_KIND_NO_LEADER = 23,
+    DERRNO_KIND_LEADERSHIP_LOST = 24,
+    DERRNO_KIND_NO_QUORUM = 25,
+    DERRNO_KIND_UNAVAILABLE = 26,
+    DERRNO_KIND_CONNECTION_LOST = 27,
+    DERRNO_KIND_CLOSED = 28,
+    DERRNO_KIND_TIMEOUT = 29,
+    DERRNO_KIND_CANCELLED = 30,
+    DERRNO_KIND_THROTTLED = 31,
+    DERRNO_KIND_QUOTA_EXCEEDED = 32,
+    DERRNO_KIND_EXHAUSTED = 33,
+    DERRNO_KIND_IO = 34,
+    DERRNO_KIND_CORRUPT = 35,
+    DERRNO_KIND_PROTOCOL = 36,
+    DERRNO_KIND_INTERNAL = 37,
+};
 
-// Effect: whether a write was applied.
-#define DERRNO_EFFECT_NONE 0
-#define DERRNO_EFFECT_NOT_APPLIED 1
-#define DERRNO_EFFECT_MAYBE_APPLIED 2
-#define DERRNO_EFFECT_APPLIED 3
+// What the caller should do.
+enum derrno_advice DERRNO_OPEN_ENUM_ {
+    DERRNO_ADVICE_NONE = 0,
+    DERRNO_ADVICE_RETRY_NOW = 1,
+    DERRNO_ADVICE_BACKOFF = 2,
+    DERRNO_ADVICE_REFRESH = 3,
+    DERRNO_ADVICE_RECONNECT = 4,
+    DERRNO_ADVICE_REDO = 5,
+    DERRNO_ADVICE_FIX_REQUEST = 6,
+    DERRNO_ADVICE_FIX_CONFIG = 7,
+    DERRNO_ADVICE_STOP = 8,
+    DERRNO_ADVICE_CONTINUE = 9,
+};
 
-// Severity.
-#define DERRNO_SEVERITY_INFO 0
-#define DERRNO_SEVERITY_WARNING 1
-#define DERRNO_SEVERITY_ERROR 2
-#define DERRNO_SEVERITY_FATAL 3
+// Whether a write was applied.
+enum derrno_effect DERRNO_OPEN_ENUM_ {
+    DERRNO_EFFECT_NONE = 0,
+    DERRNO_EFFECT_NOT_APPLIED = 1,
+    DERRNO_EFFECT_MAYBE_APPLIED = 2,
+    DERRNO_EFFECT_APPLIED = 3,
+};
 
-// Origin: which component reported the error.
-#define DERRNO_ORIGIN_UNKNOWN 0
-#define DERRNO_ORIGIN_CLIENT 1
-#define DERRNO_ORIGIN_TRANSPORT 2
-#define DERRNO_ORIGIN_SERVER 3
-#define DERRNO_ORIGIN_STORAGE 4
-#define DERRNO_ORIGIN_CLUSTER 5
-#define DERRNO_ORIGIN_APPLICATION 6
-#define DERRNO_ORIGIN_HOST 7
+// How severe the error is.
+enum derrno_severity DERRNO_OPEN_ENUM_ {
+    DERRNO_SEVERITY_INFO = 0,
+    DERRNO_SEVERITY_WARNING = 1,
+    DERRNO_SEVERITY_ERROR = 2,
+    DERRNO_SEVERITY_FATAL = 3,
+};
 
-// Lost: the resource that the error invalidated. Replace it before the next attempt.
-#define DERRNO_LOST_NOTHING 0
-#define DERRNO_LOST_STATEMENT 1
-#define DERRNO_LOST_TRANSACTION 2
-#define DERRNO_LOST_LINK 3
-#define DERRNO_LOST_SESSION 4
-#define DERRNO_LOST_HANDLE 5
-#define DERRNO_LOST_NODE 6
+// Which component reported the error.
+enum derrno_origin DERRNO_OPEN_ENUM_ {
+    DERRNO_ORIGIN_UNKNOWN = 0,
+    DERRNO_ORIGIN_CLIENT = 1,
+    DERRNO_ORIGIN_TRANSPORT = 2,
+    DERRNO_ORIGIN_SERVER = 3,
+    DERRNO_ORIGIN_STORAGE = 4,
+    DERRNO_ORIGIN_CLUSTER = 5,
+    DERRNO_ORIGIN_APPLICATION = 6,
+    DERRNO_ORIGIN_HOST = 7,
+};
+
+// The resource that the error invalidated. Replace it before the next attempt.
+enum derrno_lost DERRNO_OPEN_ENUM_ {
+    DERRNO_LOST_NOTHING = 0,
+    DERRNO_LOST_STATEMENT = 1,
+    DERRNO_LOST_TRANSACTION = 2,
+    DERRNO_LOST_LINK = 3,
+    DERRNO_LOST_SESSION = 4,
+    DERRNO_LOST_HANDLE = 5,
+    DERRNO_LOST_NODE = 6,
+};
 
 // Operations: what an attempt does. There is no default. Pick one of the first six, and add
 // any of the last three with |.
@@ -161,59 +190,22 @@
 #define DERRNO_DOUBT_UNKNOWN 16u // the error does not show how far the request got
 
 // Facts about a call, combined with |; see derrno_with_facts().
-#define DERRNO_FACT_SENT_ONCE 0x0100u // no client or proxy resent the request or answered it
-#define DERRNO_FACT_SINGLE_STEP 0x0200u // one command, not a script, batch or procedure
-#define DERRNO_FACT_UNREPLICATED 0x0400u // only one server and one stream can receive the request
-#define DERRNO_FACT_BEFORE_COMMIT 0x0800u // a statement in a transaction that stays open
-#define DERRNO_FACT_RESENT 0x1000u // the client resends requests and reports only the last error
-#define DERRNO_FACT_SEVERAL_STEPS 0x2000u // the request's steps are not rolled back together
-#define DERRNO_FACT_NOT_SENT 0x4000u // the call failed before it sent anything
-#define DERRNO_FACT_READ 0x8000u // the request writes nothing
-#define DERRNO_ALL_FACTS_ UINT32_C(0xff00)
-#define DERRNO_FACT_SHIFT_ 8
+#define DERRNO_FACT_SENT_ONCE 0x010000u // no client or proxy resent the request or answered it
+#define DERRNO_FACT_SINGLE_STEP 0x020000u // one command, not a script, batch or procedure
+#define DERRNO_FACT_UNREPLICATED 0x040000u // only one server and one stream can receive the request
+#define DERRNO_FACT_BEFORE_COMMIT 0x080000u // a statement in a transaction that stays open
+#define DERRNO_FACT_RESENT 0x100000u // the client resends requests and reports only the last error
+#define DERRNO_FACT_SEVERAL_STEPS 0x200000u // the request's steps are not rolled back together
+#define DERRNO_FACT_NOT_SENT 0x400000u // the call failed before it sent anything
+#define DERRNO_FACT_READ 0x800000u // the request writes nothing
+#define DERRNO_ALL_FACTS_ UINT32_C(0xff0000)
+#define DERRNO_FACT_SHIFT_ 16
 
-// The default verdict of each kind, for errors that are not in any table.
-#define DERRNO_VERDICT_OK 0x00000000u
-#define DERRNO_VERDICT_UNKNOWN 0x0000a801u
-#define DERRNO_VERDICT_INVALID_ARGUMENT 0x00009602u
-#define DERRNO_VERDICT_OUT_OF_RANGE 0x00009603u
-#define DERRNO_VERDICT_TOO_LARGE 0x00009604u
-#define DERRNO_VERDICT_MISUSE 0x00009805u
-#define DERRNO_VERDICT_CONSTRAINT 0x00005606u
-#define DERRNO_VERDICT_UNSUPPORTED 0x00009707u
-#define DERRNO_VERDICT_UNAUTHENTICATED 0x00009708u
-#define DERRNO_VERDICT_PERMISSION_DENIED 0x00009709u
-#define DERRNO_VERDICT_TLS 0x0000970au
-#define DERRNO_VERDICT_NOT_FOUND 0x0000560bu
-#define DERRNO_VERDICT_ALREADY_EXISTS 0x0000560cu
-#define DERRNO_VERDICT_FAILED_PRECONDITION 0x0000960du
-#define DERRNO_VERDICT_READ_ONLY 0x0000970eu
-#define DERRNO_VERDICT_CONFLICT 0x0000550fu
-#define DERRNO_VERDICT_BUSY 0x00005210u
-#define DERRNO_VERDICT_ABORTED 0x00005511u
-#define DERRNO_VERDICT_FENCED 0x00009812u
-#define DERRNO_VERDICT_OUT_OF_SEQUENCE 0x00009413u
-#define DERRNO_VERDICT_SESSION_EXPIRED 0x00409414u
-#define DERRNO_VERDICT_STALE_METADATA 0x00005315u
-#define DERRNO_VERDICT_NOT_LEADER 0x00005316u
-#define DERRNO_VERDICT_NO_LEADER 0x00005317u
-#define DERRNO_VERDICT_LEADERSHIP_LOST 0x0000a318u
-#define DERRNO_VERDICT_NO_QUORUM 0x00009219u
-#define DERRNO_VERDICT_UNAVAILABLE 0x0000521au
-#define DERRNO_VERDICT_CONNECTION_LOST 0x0030641bu
-#define DERRNO_VERDICT_CLOSED 0x0050541cu
-#define DERRNO_VERDICT_TIMEOUT 0x0000621du
-#define DERRNO_VERDICT_CANCELLED 0x0000281eu
-#define DERRNO_VERDICT_THROTTLED 0x0000521fu
-#define DERRNO_VERDICT_QUOTA_EXCEEDED 0x00009720u
-#define DERRNO_VERDICT_EXHAUSTED 0x00009221u
-#define DERRNO_VERDICT_IO 0x0000a822u
-#define DERRNO_VERDICT_CORRUPT 0x0000d823u
-#define DERRNO_VERDICT_PROTOCOL 0x0000a824u
-#define DERRNO_VERDICT_INTERNAL 0x0000a825u
+// Internal: the bits of two verdicts that do not come from a table.
+#define DERRNO_UNKNOWN_BITS_ 0x0000a801u
+#define DERRNO_CONNECTION_LOST_BITS_ 0x0030641bu
 
-// The ABI version. Within one ABI version, functions and constants may be added, but are never
-// changed or removed.
+// The version of the stable ABI, to which functions and constants may be added.
 // vendor: omit
 #define DERRNO_ABI_VERSION 1
 
@@ -241,9 +233,12 @@
 // vendor: omit
 #define DERRNO_DECODED_MALFORMED 3
 
-// The classification of a status, packed into 32 bits. Read it with derrno_in_doubt(),
-// derrno_may_retry() and the other accessors.
-typedef uint32_t derrno_verdict;
+// The classification of a status. Read it with derrno_in_doubt(), derrno_may_retry() and the other
+// accessors. It is a struct so that an outcome or an error number cannot be passed in its place.
+typedef struct derrno_verdict {
+    // The fields, packed in the same way in every language.
+    uint32_t bits;
+} derrno_verdict;
 
 // The result of a call: a code, which identifies the error, with its context and facts. The
 // derrno_from_*() functions create statuses, and DERRNO_IS() compares one with a constant. A
@@ -278,9 +273,8 @@ struct derrno_row {
     const char *text;
 };
 
-// The output of a derrno_decode_*() function. The decoders are declared in each system's header
-// and return a DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field
-// except `length` is zero. Library only.
+// The output of derrno_decode_dqlite() and derrno_decode_fauna(), which return a DERRNO_DECODED_*
+// value. Unless that is DERRNO_DECODED_FAILED, every field except `length` is zero. Library only.
 // vendor: omit
 struct derrno_decoded {
     // The length of the protocol message in bytes. For DERRNO_DECODED_INCOMPLETE, this is the
@@ -323,7 +317,7 @@ bool derrno_may_retry(derrno_verdict verdict, int operation);
 
 // Returns whether the resource `lost` is `other` or a larger one. Both are DERRNO_LOST_* values,
 // whose numbers are not ordered. An unknown value includes every known one.
-bool derrno_lost_includes(uint8_t lost, uint8_t other);
+bool derrno_lost_includes(unsigned int lost, unsigned int other);
 
 // Returns the domain of a status's code, so that you can `switch` on its `native` number. dqlite
 // reports most failures with SQLite's numbers, and their domain is DERRNO_DOMAIN_SQLITE.
@@ -373,22 +367,22 @@ const char *derrno_domain_name(uint8_t domain);
 
 // Returns the name of a kind, such as "not_found". This function and the next five return
 // "unknown" for an unknown number.
-const char *derrno_kind_name(uint8_t kind);
+const char *derrno_kind_name(unsigned int kind);
 
 // Returns the name of an advice value, such as "backoff".
-const char *derrno_advice_name(uint8_t advice);
+const char *derrno_advice_name(unsigned int advice);
 
 // Returns the name of an effect, such as "maybe_applied".
-const char *derrno_effect_name(uint8_t effect);
+const char *derrno_effect_name(unsigned int effect);
 
 // Returns the name of a severity, such as "warning".
-const char *derrno_severity_name(uint8_t severity);
+const char *derrno_severity_name(unsigned int severity);
 
 // Returns the name of an origin, such as "server".
-const char *derrno_origin_name(uint8_t origin);
+const char *derrno_origin_name(unsigned int origin);
 
 // Returns the name of a DERRNO_LOST_* value, such as "session".
-const char *derrno_lost_name(uint8_t lost);
+const char *derrno_lost_name(unsigned int lost);
 
 // Returns the version of the linked library, such as "0.1.0". DERRNO_VERSION is the version of
 // this header.
@@ -443,11 +437,13 @@ int derrno_to_http(derrno_verdict verdict);
 #ifdef __cplusplus
 #define DERRNO_CAST(type, value) static_cast<type>(value)
 #define DERRNO_CONTEXT_(domain, number) (derrno_context{domain, number})
+#define DERRNO_VERDICT_(bits) (derrno_verdict{bits})
 #define DERRNO_NULL_ nullptr
 extern "C" {
 #else
 #define DERRNO_CAST(type, value) ((type)(value))
 #define DERRNO_CONTEXT_(domain, number) ((struct derrno_context){domain, number})
+#define DERRNO_VERDICT_(bits) ((derrno_verdict){bits})
 #define DERRNO_NULL_ NULL
 #endif
 
@@ -527,27 +523,34 @@ static inline struct derrno_context derrno_context_of(uint8_t domain, int32_t nu
 #define DERRNO_ORIGIN_BITS_ 0x000f0000u
 #define DERRNO_LOST_BITS_ 0x00f00000u
 #define DERRNO_DOUBT_BITS_ 0x0f000000u
-#define DERRNO_LOWEST_(bits) ((bits) & (~(bits) + 1u))
-#define DERRNO_GET_(v, bits) DERRNO_CAST(uint8_t, ((v) & (bits)) / DERRNO_LOWEST_(bits))
-#define DERRNO_SET_(v, bits, value) \
-    (((v) & ~DERRNO_CAST(uint32_t, bits)) | DERRNO_CAST(uint32_t, value) * DERRNO_LOWEST_(bits))
+#define DERRNO_LOWEST_(mask) ((mask) & (~(mask) + 1u))
+#define DERRNO_GET_(v, mask) DERRNO_CAST(uint8_t, ((v).bits & (mask)) / DERRNO_LOWEST_(mask))
+#define DERRNO_SET_(v, mask, value) \
+    DERRNO_VERDICT_(((v).bits & ~DERRNO_CAST(uint32_t, mask)) | \
+                    DERRNO_CAST(uint32_t, value) * DERRNO_LOWEST_(mask))
+// This also forgets the reasons for doubt.
+#define DERRNO_WITH_EFFECT_(v, effect) \
+    DERRNO_SET_(v, DERRNO_EFFECT_BITS_ | DERRNO_DOUBT_BITS_, effect)
 
-// Accessors for the fields of a verdict. Each returns one of the constants above, such as a
-// DERRNO_KIND_* value.
-static inline uint8_t derrno_kind(derrno_verdict v) { return DERRNO_GET_(v, DERRNO_KIND_BITS_); }
-static inline uint8_t derrno_advice(derrno_verdict v) {
-    return DERRNO_GET_(v, DERRNO_ADVICE_BITS_);
+// Accessors for the fields of a verdict.
+static inline enum derrno_kind derrno_kind(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_kind, DERRNO_GET_(v, DERRNO_KIND_BITS_));
 }
-static inline uint8_t derrno_effect(derrno_verdict v) {
-    return DERRNO_GET_(v, DERRNO_EFFECT_BITS_);
+static inline enum derrno_advice derrno_advice(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_advice, DERRNO_GET_(v, DERRNO_ADVICE_BITS_));
 }
-static inline uint8_t derrno_severity(derrno_verdict v) {
-    return DERRNO_GET_(v, DERRNO_SEVERITY_BITS_);
+static inline enum derrno_effect derrno_effect(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_effect, DERRNO_GET_(v, DERRNO_EFFECT_BITS_));
 }
-static inline uint8_t derrno_origin(derrno_verdict v) {
-    return DERRNO_GET_(v, DERRNO_ORIGIN_BITS_);
+static inline enum derrno_severity derrno_severity(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_severity, DERRNO_GET_(v, DERRNO_SEVERITY_BITS_));
 }
-static inline uint8_t derrno_lost(derrno_verdict v) { return DERRNO_GET_(v, DERRNO_LOST_BITS_); }
+static inline enum derrno_origin derrno_origin(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_origin, DERRNO_GET_(v, DERRNO_ORIGIN_BITS_));
+}
+static inline enum derrno_lost derrno_lost(derrno_verdict v) {
+    return DERRNO_CAST(enum derrno_lost, DERRNO_GET_(v, DERRNO_LOST_BITS_));
+}
 
 // Returns whether a failed write may have been applied. This describes one attempt; after several,
 // an earlier one may still be in doubt.
@@ -559,27 +562,18 @@ static inline bool derrno_in_doubt(derrno_verdict v) {
 // effect is DERRNO_EFFECT_MAYBE_APPLIED. derrno_doubt_message() states them in a sentence.
 static inline uint8_t derrno_doubt(derrno_verdict v) {
     if (!derrno_in_doubt(v)) return 0;
-    if (!(v & DERRNO_DOUBT_BITS_)) return DERRNO_DOUBT_UNKNOWN;
+    if (!(v.bits & DERRNO_DOUBT_BITS_)) return DERRNO_DOUBT_UNKNOWN;
     return DERRNO_GET_(v, DERRNO_DOUBT_BITS_);
 }
-
-// These macros return a copy of a verdict with one field replaced. Use them when you have more
-// information than the code provides. DERRNO_WITH_EFFECT() also forgets the reasons for doubt.
-#define DERRNO_WITH_ADVICE(v, advice) DERRNO_SET_(v, DERRNO_ADVICE_BITS_, advice)
-#define DERRNO_WITH_EFFECT(v, effect) \
-    DERRNO_SET_(v, DERRNO_EFFECT_BITS_ | DERRNO_DOUBT_BITS_, effect)
-#define DERRNO_WITH_SEVERITY(v, severity) DERRNO_SET_(v, DERRNO_SEVERITY_BITS_, severity)
-#define DERRNO_WITH_ORIGIN(v, origin) DERRNO_SET_(v, DERRNO_ORIGIN_BITS_, origin)
-#define DERRNO_WITH_LOST(v, lost) DERRNO_SET_(v, DERRNO_LOST_BITS_, lost)
 
 // Returns whether the code is unlisted, that is, missing from derrno's tables. The other fields
 // then contain the domain's fallback verdict, whose kind is never DERRNO_KIND_OK.
 #define DERRNO_UNLISTED 0x80000000u
-static inline bool derrno_is_unlisted(derrno_verdict v) { return (v & DERRNO_UNLISTED) != 0; }
+static inline bool derrno_is_unlisted(derrno_verdict v) { return (v.bits & DERRNO_UNLISTED) != 0; }
 
 // Returns whether the code is a success. An unlisted code is never a success.
 static inline bool derrno_is_ok(derrno_verdict v) {
-    return (v & (DERRNO_UNLISTED | DERRNO_KIND_BITS_)) == 0;
+    return (v.bits & (DERRNO_UNLISTED | DERRNO_KIND_BITS_)) == 0;
 }
 
 // Returns whether the call succeeded.
@@ -587,19 +581,11 @@ static inline bool derrno_succeeded(struct derrno_status status) {
     return derrno_is_ok(derrno_classify(status));
 }
 
-// An operation is an int and a verdict is not, so swapping the two does not compile. In C99, the
-// result is then false.
-#ifdef __cplusplus
-extern "C++" bool (derrno_may_retry) (int, int) = delete; // parentheses: not a linked function
-#elif defined __STDC_VERSION__ && __STDC_VERSION__ >= 201112L
-#define derrno_may_retry(v, operation) \
-    _Generic((v), int: "pass the verdict first", default: derrno_may_retry)(v, operation)
-#endif
-
 // Internal, for lookups: marks a verdict as the fallback for an unlisted code, which is never a
 // success.
 static inline derrno_verdict derrno_into_unlisted_(derrno_verdict v) {
-    return (derrno_kind(v) == DERRNO_KIND_OK ? DERRNO_VERDICT_UNKNOWN : v) | DERRNO_UNLISTED;
+    v.bits = (derrno_kind(v) == DERRNO_KIND_OK ? DERRNO_UNKNOWN_BITS_ : v.bits) | DERRNO_UNLISTED;
+    return v;
 }
 
 // Internal, for adapters: returns the status of a call that is known to have failed. If `status`
@@ -611,6 +597,81 @@ static inline struct derrno_status derrno_failure_(struct derrno_status status) 
 
 #ifdef __cplusplus
 }
+#endif
+
+// In C, an enumerator is an int, and Clang warns about a mix-up only if both sides are enums.
+#if defined __clang__ && !defined __cplusplus
+#define DERRNO_KIND_OK ((enum derrno_kind)0)
+#define DERRNO_KIND_UNKNOWN ((enum derrno_kind)1)
+#define DERRNO_KIND_INVALID_ARGUMENT ((enum derrno_kind)2)
+#define DERRNO_KIND_OUT_OF_RANGE ((enum derrno_kind)3)
+#define DERRNO_KIND_TOO_LARGE ((enum derrno_kind)4)
+#define DERRNO_KIND_MISUSE ((enum derrno_kind)5)
+#define DERRNO_KIND_CONSTRAINT ((enum derrno_kind)6)
+#define DERRNO_KIND_UNSUPPORTED ((enum derrno_kind)7)
+#define DERRNO_KIND_UNAUTHENTICATED ((enum derrno_kind)8)
+#define DERRNO_KIND_PERMISSION_DENIED ((enum derrno_kind)9)
+#define DERRNO_KIND_TLS ((enum derrno_kind)10)
+#define DERRNO_KIND_NOT_FOUND ((enum derrno_kind)11)
+#define DERRNO_KIND_ALREADY_EXISTS ((enum derrno_kind)12)
+#define DERRNO_KIND_FAILED_PRECONDITION ((enum derrno_kind)13)
+#define DERRNO_KIND_READ_ONLY ((enum derrno_kind)14)
+#define DERRNO_KIND_CONFLICT ((enum derrno_kind)15)
+#define DERRNO_KIND_BUSY ((enum derrno_kind)16)
+#define DERRNO_KIND_ABORTED ((enum derrno_kind)17)
+#define DERRNO_KIND_FENCED ((enum derrno_kind)18)
+#define DERRNO_KIND_OUT_OF_SEQUENCE ((enum derrno_kind)19)
+#define DERRNO_KIND_SESSION_EXPIRED ((enum derrno_kind)20)
+#define DERRNO_KIND_STALE_METADATA ((enum derrno_kind)21)
+#define DERRNO_KIND_NOT_LEADER ((enum derrno_kind)22)
+#define DERRNO_KIND_NO_LEADER ((enum derrno_kind)23)
+#define DERRNO_KIND_LEADERSHIP_LOST ((enum derrno_kind)24)
+#define DERRNO_KIND_NO_QUORUM ((enum derrno_kind)25)
+#define DERRNO_KIND_UNAVAILABLE ((enum derrno_kind)26)
+#define DERRNO_KIND_CONNECTION_LOST ((enum derrno_kind)27)
+#define DERRNO_KIND_CLOSED ((enum derrno_kind)28)
+#define DERRNO_KIND_TIMEOUT ((enum derrno_kind)29)
+#define DERRNO_KIND_CANCELLED ((enum derrno_kind)30)
+#define DERRNO_KIND_THROTTLED ((enum derrno_kind)31)
+#define DERRNO_KIND_QUOTA_EXCEEDED ((enum derrno_kind)32)
+#define DERRNO_KIND_EXHAUSTED ((enum derrno_kind)33)
+#define DERRNO_KIND_IO ((enum derrno_kind)34)
+#define DERRNO_KIND_CORRUPT ((enum derrno_kind)35)
+#define DERRNO_KIND_PROTOCOL ((enum derrno_kind)36)
+#define DERRNO_KIND_INTERNAL ((enum derrno_kind)37)
+#define DERRNO_ADVICE_NONE ((enum derrno_advice)0)
+#define DERRNO_ADVICE_RETRY_NOW ((enum derrno_advice)1)
+#define DERRNO_ADVICE_BACKOFF ((enum derrno_advice)2)
+#define DERRNO_ADVICE_REFRESH ((enum derrno_advice)3)
+#define DERRNO_ADVICE_RECONNECT ((enum derrno_advice)4)
+#define DERRNO_ADVICE_REDO ((enum derrno_advice)5)
+#define DERRNO_ADVICE_FIX_REQUEST ((enum derrno_advice)6)
+#define DERRNO_ADVICE_FIX_CONFIG ((enum derrno_advice)7)
+#define DERRNO_ADVICE_STOP ((enum derrno_advice)8)
+#define DERRNO_ADVICE_CONTINUE ((enum derrno_advice)9)
+#define DERRNO_EFFECT_NONE ((enum derrno_effect)0)
+#define DERRNO_EFFECT_NOT_APPLIED ((enum derrno_effect)1)
+#define DERRNO_EFFECT_MAYBE_APPLIED ((enum derrno_effect)2)
+#define DERRNO_EFFECT_APPLIED ((enum derrno_effect)3)
+#define DERRNO_SEVERITY_INFO ((enum derrno_severity)0)
+#define DERRNO_SEVERITY_WARNING ((enum derrno_severity)1)
+#define DERRNO_SEVERITY_ERROR ((enum derrno_severity)2)
+#define DERRNO_SEVERITY_FATAL ((enum derrno_severity)3)
+#define DERRNO_ORIGIN_UNKNOWN ((enum derrno_origin)0)
+#define DERRNO_ORIGIN_CLIENT ((enum derrno_origin)1)
+#define DERRNO_ORIGIN_TRANSPORT ((enum derrno_origin)2)
+#define DERRNO_ORIGIN_SERVER ((enum derrno_origin)3)
+#define DERRNO_ORIGIN_STORAGE ((enum derrno_origin)4)
+#define DERRNO_ORIGIN_CLUSTER ((enum derrno_origin)5)
+#define DERRNO_ORIGIN_APPLICATION ((enum derrno_origin)6)
+#define DERRNO_ORIGIN_HOST ((enum derrno_origin)7)
+#define DERRNO_LOST_NOTHING ((enum derrno_lost)0)
+#define DERRNO_LOST_STATEMENT ((enum derrno_lost)1)
+#define DERRNO_LOST_TRANSACTION ((enum derrno_lost)2)
+#define DERRNO_LOST_LINK ((enum derrno_lost)3)
+#define DERRNO_LOST_SESSION ((enum derrno_lost)4)
+#define DERRNO_LOST_HANDLE ((enum derrno_lost)5)
+#define DERRNO_LOST_NODE ((enum derrno_lost)6)
 #endif
 
 #endif

@@ -129,31 +129,31 @@ inline const char *name(lost v) { return ::derrno_lost_name(static_cast<std::uin
 // The classification of a status. Each method wraps the derrno.h function of the same name.
 class verdict {
 public:
-    constexpr explicit verdict(::derrno_verdict bits) noexcept : bits_(bits) {}
+    constexpr explicit verdict(::derrno_verdict value) noexcept : value_(value) {}
 
-    derrno::kind kind() const noexcept { return derrno::kind(::derrno_kind(bits_)); }
-    derrno::advice advice() const noexcept { return derrno::advice(::derrno_advice(bits_)); }
-    derrno::effect effect() const noexcept { return derrno::effect(::derrno_effect(bits_)); }
-    bool in_doubt() const noexcept { return ::derrno_in_doubt(bits_); }
-    derrno::doubt doubt() const noexcept { return derrno::doubt(::derrno_doubt(bits_)); }
-    const char *doubt_message() const noexcept { return ::derrno_doubt_message(bits_); }
+    derrno::kind kind() const noexcept { return derrno::kind(::derrno_kind(value_)); }
+    derrno::advice advice() const noexcept { return derrno::advice(::derrno_advice(value_)); }
+    derrno::effect effect() const noexcept { return derrno::effect(::derrno_effect(value_)); }
+    bool in_doubt() const noexcept { return ::derrno_in_doubt(value_); }
+    derrno::doubt doubt() const noexcept { return derrno::doubt(::derrno_doubt(value_)); }
+    const char *doubt_message() const noexcept { return ::derrno_doubt_message(value_); }
     derrno::severity severity() const noexcept {
-        return derrno::severity(::derrno_severity(bits_));
+        return derrno::severity(::derrno_severity(value_));
     }
-    derrno::origin origin() const noexcept { return derrno::origin(::derrno_origin(bits_)); }
-    derrno::lost lost() const noexcept { return derrno::lost(::derrno_lost(bits_)); }
+    derrno::origin origin() const noexcept { return derrno::origin(::derrno_origin(value_)); }
+    derrno::lost lost() const noexcept { return derrno::lost(::derrno_lost(value_)); }
 
-    bool is_unlisted() const noexcept { return ::derrno_is_unlisted(bits_); }
-    bool is_ok() const noexcept { return ::derrno_is_ok(bits_); }
-    bool may_retry(int operation = DERRNO_OP_SINGLE_WRITE) const noexcept {
-        return ::derrno_may_retry(bits_, operation);
+    bool is_unlisted() const noexcept { return ::derrno_is_unlisted(value_); }
+    bool is_ok() const noexcept { return ::derrno_is_ok(value_); }
+    bool may_retry(int operation) const noexcept {
+        return ::derrno_may_retry(value_, operation);
     }
 
-    // Returns the raw value, for use with the C functions.
-    constexpr ::derrno_verdict bits() const noexcept { return bits_; }
+    // Returns the C struct.
+    constexpr ::derrno_verdict get() const noexcept { return value_; }
 
 private:
-    ::derrno_verdict bits_;
+    ::derrno_verdict value_;
 };
 
 // Returns the verdict for a status.
@@ -190,7 +190,7 @@ public:
     }
     std::string message(int value) const override { return ::derrno_message(code(value)); }
     Condition default_error_condition(int value) const noexcept override {
-        return {::derrno_kind(::derrno_classify(code(value))), kind_category<Category>::get()};
+        return {static_cast<int>(classify(code(value)).kind()), kind_category<Category>::get()};
     }
 
     static const Category &get(::derrno_status key) {

@@ -24,11 +24,12 @@ jobs:
       - uses: actions/checkout@v4
       - run: rustup default "$RUST_VERSION"
       - run: cargo publish --workspace --locked --dry-run
-      - name: Collect the license notices, the export schema and the C source for firmware
+      - name: Collect the license notices, the export schema and the vendored C sources
         run: |
           ffi/pkg/third-party-licenses dist/THIRD-PARTY-LICENSES all
           cp tools/cli/export.schema.json dist
-          make dist-embedded
+          make dist-c dist-embedded
+          cp target/dist-c/*.tar.gz dist
           name=$(ls target/dist-embedded)
           tar -C target/dist-embedded -czf "dist/$name-embedded.tar.gz" "$name"
       - uses: actions/upload-artifact@v4

@@ -1,5 +1,15 @@
 # The release steps that no standard tool provides. CONTRIBUTING.md describes the procedure.
-.PHONY: dist-embedded semver
+.PHONY: dist-c dist-embedded semver
+
+# One archive with derrno.h and derrno.c for each main system, with its client's adapter and ready-made calls.
+DIST_C = $(BUILD)/dist-c
+dist-c:
+	rm -rf $(DIST_C) && mkdir -p $(DIST_C)
+	for choice in dqlite 'nats --client nats' 'zookeeper --client zookeeper' fluss fauna; do \
+		name=derrno-$(VERSION)-c-$${choice%% *} && \
+		$(VENDOR) $$choice --names --retry --out $(DIST_C)/$$name && \
+		tar -C $(DIST_C) -czf $(DIST_C)/$$name.tar.gz $$name || exit; \
+	done
 
 # The archive for embedded build systems. It includes vendored source for the systems listed in ffi/pkg/embedded/README.md.
 EMBEDDED = $(BUILD)/dist-embedded/derrno-$(VERSION)

@@ -52,7 +52,7 @@
 
 // Returns the verdict for a number in the coap domain, using an inline lookup.
 static inline derrno_verdict derrno_coap_classify(int32_t native) {
-    static const derrno_verdict dense[63] = {
+    static const uint32_t dense[63] = {
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,

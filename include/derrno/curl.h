@@ -126,7 +126,7 @@
 
 // Returns the verdict for a number in the curl domain, using an inline lookup.
 static inline derrno_verdict derrno_curl_classify(int32_t native) {
-    static const derrno_verdict dense[103] = {
+    static const uint32_t dense[103] = {
         0x00000000u, 0x0001a707u, 0x0001a221u, 0x00019602u, 0x00019707u, 0x0102621au, 0x0102621au,
         0x0102621au, 0x0032a824u, 0x00039709u, 0x0002621au, 0x00039824u, 0x0002621du, 0x00039824u,
         0x00039824u, 0x0002521au, 0x0032a424u, 0x00039707u, 0x0032641bu, 0x0003560bu, 0x00019801u,

@@ -18,7 +18,7 @@
 
 // Returns the verdict for a number in the embedded domain, using an inline lookup.
 static inline derrno_verdict derrno_embedded_classify(int32_t native) {
-    static const derrno_verdict dense[58] = {
+    static const uint32_t dense[58] = {
         0x00026222u, 0x00026210u, 0x0202621au, 0x00036210u, 0x0002621au, 0x00076222u, 0x0002a201u,
         0x00076222u, 0x00026210u, 0x0002a724u, 0x0007a822u, 0x0002a201u, 0x0007a801u, 0x0007a801u,
         0x0002a801u, 0x0007560bu, 0x0007a709u, 0x0002621au, 0x0032641bu, 0x0032641bu, 0x0032641bu,

@@ -292,7 +292,7 @@
 
 // Returns the verdict for a number in the errno domain, using an inline lookup.
 static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
-    static const derrno_verdict dense[110] = {
+    static const uint32_t dense[110] = {
         0x00000000u, 0x0007a709u, 0x0107660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu,
         0x00079604u, 0x00079602u, 0x00079805u, 0x0007560bu, 0x0007621fu, 0x0007a221u, 0x0007a709u,
         0x00079805u, 0x00079602u, 0x00075210u, 0x0107660cu, 0x00079607u, 0x0007660bu, 0x00079602u,
@@ -383,7 +383,7 @@ static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
 
 // Returns the verdict for a number in the gai domain, using an inline lookup.
 static inline derrno_verdict derrno_gai_classify(int32_t native) {
-    static const derrno_verdict dense[11] = {
+    static const uint32_t dense[11] = {
         0x00019604u, 0x00079801u, 0x00079221u, 0x0003560bu, 0x0001560bu, 0x00019707u, 0x00019707u,
         0x0003560bu, 0x0003571au, 0x0003521au, 0x8000a801u,
     };

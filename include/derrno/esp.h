@@ -252,7 +252,7 @@
 
 // Returns the verdict for a number in the esp domain, using an inline lookup.
 static inline derrno_verdict derrno_esp_classify(int32_t native) {
-    static const derrno_verdict dense[2] = {
+    static const uint32_t dense[2] = {
         0x0001a801u, 0x8000a801u,
     };
     static const uint64_t sparse[236] = {

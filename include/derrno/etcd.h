@@ -18,7 +18,7 @@
 
 // Returns the verdict for a number in the etcd domain, using an inline lookup.
 static inline derrno_verdict derrno_etcd_classify(int32_t native) {
-    static const derrno_verdict dense[75] = {
+    static const uint32_t dense[75] = {
         0x00039602u, 0x0003560bu, 0x00039602u, 0x00039602u, 0x00039604u, 0x00039602u, 0x0213a603u,
         0x00039603u, 0x0003a720u, 0x0143640bu, 0x0003560cu, 0x00039602u, 0x0013141eu, 0x0003560cu,
         0x0003560cu, 0x00039719u, 0x00039602u, 0x0003560bu, 0x0003a60du, 0x00036210u, 0x00039720u,

@@ -19,7 +19,7 @@
 
 // Returns the verdict for a number in the fauna domain, using an inline lookup.
 static inline derrno_verdict derrno_fauna_classify(int32_t native) {
-    static const derrno_verdict dense[70] = {
+    static const uint32_t dense[70] = {
         0x00065811u, 0x0002621au, 0x0003550fu, 0x00035606u, 0x00035606u, 0x0003650fu, 0x00039707u,
         0x00039602u, 0x0003560cu, 0x0003560bu, 0x0003560cu, 0x0003560bu, 0x00039602u, 0x00039709u,
         0x0002621du, 0x00039603u, 0x0003a825u, 0x00039825u, 0x00039602u, 0x00039603u, 0x00039602u,
@@ -38,7 +38,7 @@ static inline derrno_verdict derrno_fauna_classify(int32_t native) {
 
 // Returns the verdict for a number in the fauna_driver domain, using an inline lookup.
 static inline derrno_verdict derrno_fauna_driver_classify(int32_t native) {
-    static const derrno_verdict dense[26] = {
+    static const uint32_t dense[26] = {
         0x0001a801u, 0x0003a801u, 0x00065811u, 0x00039708u, 0x00039709u, 0x00035606u, 0x0003650fu,
         0x00039602u, 0x00039602u, 0x0003a802u, 0x0003621du, 0x0003a825u, 0x0003521fu, 0x0001a602u,
         0x0051541cu, 0x0032641bu, 0x0001a824u, 0x00019602u, 0x0001a824u, 0x0001a602u, 0x00139801u,

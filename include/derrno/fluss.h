@@ -103,7 +103,7 @@
 
 // Returns the verdict for a number in the fluss domain, using an inline lookup.
 static inline derrno_verdict derrno_fluss_classify(int32_t native) {
-    static const derrno_verdict dense[77] = {
+    static const uint32_t dense[77] = {
         0x0001a801u, 0x0003a825u, 0x00000000u, 0x0032631bu, 0x0103a707u, 0x0003a223u, 0x0003560bu,
         0x0003960du, 0x0003660cu, 0x0103660bu, 0x0003560cu, 0x0103630bu, 0x0004a322u, 0x0004a222u,
         0x00056316u, 0x00039604u, 0x0103a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
@@ -123,7 +123,7 @@ static inline derrno_verdict derrno_fluss_classify(int32_t native) {
 
 // Returns the verdict for a number in the fluss_java domain, using an inline lookup.
 static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
-    static const derrno_verdict dense[105] = {
+    static const uint32_t dense[105] = {
         0x0003a801u, 0x00019221u, 0x00059812u, 0x00045823u, 0x0004d823u, 0x0032631bu, 0x0003570bu,
         0x0001a801u, 0x0003a801u, 0x00019602u, 0x0003a801u, 0x00039702u, 0x0004a803u, 0x00039602u,
         0x00036315u, 0x0003a603u, 0x00039602u, 0x00035315u, 0x00049822u, 0x0004a822u, 0x00049803u,
@@ -146,22 +146,6 @@ static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
 }
 // END lookup
 
-// For derrno_decode_fluss(): a complete frame, including its length prefix.
-// vendor: omit
-#define DERRNO_FLUSS_PART_FRAME 0
-
-// For derrno_decode_fluss(): the protobuf message of an item whose code is field 1.
-// vendor: omit
-#define DERRNO_FLUSS_PART_ITEM_1 1
-
-// For derrno_decode_fluss(): the protobuf message of an item whose code is field 2.
-// vendor: omit
-#define DERRNO_FLUSS_PART_ITEM_2 2
-
-// For derrno_decode_fluss(): the protobuf message of an item whose code is field 3.
-// vendor: omit
-#define DERRNO_FLUSS_PART_ITEM_3 3
-
 #ifdef __cplusplus
 extern "C" {
 #endif // __cplusplus
@@ -171,17 +155,6 @@ extern "C" {
 //
 // `text` is NULL or points to `len` bytes.
 struct derrno_status derrno_from_fluss(int32_t error_code, const char *text, size_t len);
-
-// Decodes a response from a Fluss server.
-// `part` is a DERRNO_FLUSS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
-// Library only.
-//
-// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-int derrno_decode_fluss(int part,
-                        const uint8_t *data,
-                        size_t len,
-                        struct derrno_decoded *out,
-                        size_t out_size);
 
 #ifdef __cplusplus
 }  // extern "C"

@@ -37,7 +37,7 @@
 
 // Returns the verdict for a number in the grpc domain, using an inline lookup.
 static inline derrno_verdict derrno_grpc_classify(int32_t native) {
-    static const derrno_verdict dense[18] = {
+    static const uint32_t dense[18] = {
         0x00000000u, 0x0003281eu, 0x0003a801u, 0x00039602u, 0x0003621du, 0x0103660bu, 0x0103660cu,
         0x00039709u, 0x0003a221u, 0x0103a60du, 0x0123650fu, 0x0003a603u, 0x0003a707u, 0x0003a825u,
         0x0032621au, 0x0003e823u, 0x00039708u, 0x8000a801u,

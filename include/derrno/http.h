@@ -101,7 +101,7 @@
 
 // Returns the verdict for a number in the http domain, using an inline lookup.
 static inline derrno_verdict derrno_http_classify(int32_t native) {
-    static const derrno_verdict dense[501] = {
+    static const uint32_t dense[501] = {
         0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
@@ -180,21 +180,5 @@ static inline derrno_verdict derrno_http_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 // END lookup
-
-#ifdef __cplusplus
-extern "C" {
-#endif // __cplusplus
-
-// Decodes the head of an HTTP/1 response, up to and including the empty line. Library only.
-//
-// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-int derrno_decode_http(const uint8_t *data,
-                       size_t len,
-                       struct derrno_decoded *out,
-                       size_t out_size);
-
-#ifdef __cplusplus
-}  // extern "C"
-#endif  // __cplusplus
 
 #endif

@@ -229,7 +229,7 @@
 
 // Returns the verdict for a number in the kafka domain, using an inline lookup.
 static inline derrno_verdict derrno_kafka_classify(int32_t native) {
-    static const derrno_verdict dense[337] = {
+    static const uint32_t dense[337] = {
         0x0001a824u, 0x00019823u, 0x0051641cu, 0x0001a801u, 0x0032641bu, 0x00079221u, 0x0001621au,
         0x0001621du, 0x00000000u, 0x0101660bu, 0x0007a822u, 0x0101660bu, 0x0032621au, 0x00019602u,
         0x0001621du, 0x0001521fu, 0x00019219u, 0x00000000u, 0x0031a70au, 0x00016317u, 0x00019707u,

@@ -43,7 +43,7 @@
 
 // Returns the verdict for a number in the lwip domain, using an inline lookup.
 static inline derrno_verdict derrno_lwip_classify(int32_t native) {
-    static const derrno_verdict dense[18] = {
+    static const uint32_t dense[18] = {
         0x00019805u, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0007a222u, 0x0031641cu, 0x0001560cu,
         0x00012810u, 0x00015210u, 0x0001621fu, 0x00019602u, 0x00012810u, 0x0002621au, 0x0001621du,
         0x0001a221u, 0x0001621fu, 0x00000000u, 0x8000a801u,

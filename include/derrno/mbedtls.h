@@ -319,7 +319,7 @@
 
 // Returns the verdict for a number in the mbedtls domain, using an inline lookup.
 static inline derrno_verdict derrno_mbedtls_classify(int32_t native) {
-    static const derrno_verdict dense[224] = {
+    static const uint32_t dense[224] = {
         0x0032a825u, 0x0032a421u, 0x0001100bu, 0x00329824u, 0x0032970au, 0x00329824u, 0x0001960du,
         0x0002291fu, 0x0001960du, 0x0002291fu, 0x00329824u, 0x00329724u, 0x00329824u, 0x00329824u,
         0x0032241bu, 0x0032560bu, 0x0032a70au, 0x0032a424u, 0x0001960au, 0x00019708u, 0x00329707u,

@@ -210,7 +210,7 @@
 
 // Returns the verdict for a number in the modem domain, using an inline lookup.
 static inline derrno_verdict derrno_modem_classify(int32_t native) {
-    static const derrno_verdict dense[334] = {
+    static const uint32_t dense[334] = {
         0x0007a201u, 0x0007621au, 0x00075210u, 0x0007a20du, 0x00079707u, 0x00079708u, 0x00079708u,
         0x00079708u, 0x8000a801u, 0x8000a801u, 0x0007970bu, 0x00079708u, 0x00079708u, 0x0007a222u,
         0x00075210u, 0x0007970du, 0x00079808u, 0x00079708u, 0x00079708u, 0x8000a801u, 0x00079621u,

@@ -153,7 +153,7 @@
 
 // Returns the verdict for a number in the mqtt domain, using an inline lookup.
 static inline derrno_verdict derrno_mqtt_classify(int32_t native) {
-    static const derrno_verdict dense[31] = {
+    static const uint32_t dense[31] = {
         0x0033a801u, 0x0033a824u, 0x0033a824u, 0x0033a801u, 0x00339707u, 0x00339602u, 0x00339708u,
         0x0033a709u, 0x0033521au, 0x0033621fu, 0x00339709u, 0x0033621au, 0x0033a708u, 0x0033641bu,
         0x0043a812u, 0x0033a602u, 0x0033a602u, 0x0003a413u, 0x0003a813u, 0x0033621fu, 0x0033a602u,
@@ -177,7 +177,7 @@ static inline derrno_verdict derrno_mqtt_classify(int32_t native) {
 
 // Returns the verdict for a number in the mosquitto domain, using an inline lookup.
 static inline derrno_verdict derrno_mosquitto_classify(int32_t native) {
-    static const derrno_verdict dense[33] = {
+    static const uint32_t dense[33] = {
         0x00019720u, 0x00011010u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00012910u, 0x00000000u,
         0x0001a221u, 0x0032a824u, 0x00019605u, 0x0031641cu, 0x0031521au, 0x0001500bu, 0x0032641bu,
         0x0032a70au, 0x00019604u, 0x00019707u, 0x00019708u, 0x00019709u, 0x0001a801u, 0x0001a822u,
@@ -209,7 +209,7 @@ static inline derrno_verdict derrno_mosquitto_classify(int32_t native) {
 
 // Returns the verdict for a number in the paho domain, using an inline lookup.
 static inline derrno_verdict derrno_paho_classify(int32_t native) {
-    static const derrno_verdict dense[21] = {
+    static const uint32_t dense[21] = {
         0x00019805u, 0x00015210u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019707u,
         0x00019221u, 0x00019805u, 0x00019707u, 0x00019805u, 0x00019805u, 0x00000000u, 0x00019805u,
         0x00019602u, 0x0001521fu, 0x0032641cu, 0x0001a822u, 0x0032a801u, 0x00000000u, 0x8000a801u,
@@ -219,24 +219,5 @@ static inline derrno_verdict derrno_paho_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 // END lookup
-
-#ifdef __cplusplus
-extern "C" {
-#endif // __cplusplus
-
-// Decodes a packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1. Negative
-// acknowledgements, and DISCONNECT packets with an error reason code, are treated as errors.
-// Library only.
-//
-// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-int derrno_decode_mqtt(uint8_t version,
-                       const uint8_t *data,
-                       size_t len,
-                       struct derrno_decoded *out,
-                       size_t out_size);
-
-#ifdef __cplusplus
-}  // extern "C"
-#endif  // __cplusplus
 
 #endif

@@ -309,7 +309,7 @@
 
 // Returns the verdict for a number in the nats domain, using an inline lookup.
 static inline derrno_verdict derrno_nats_classify(int32_t native) {
-    static const derrno_verdict dense[42] = {
+    static const uint32_t dense[42] = {
         0x00000000u, 0x0001a801u, 0x0031a424u, 0x0032641bu, 0x00019704u, 0x0051641cu, 0x0052521au,
         0x0032641bu, 0x0001970au, 0x0001970au, 0x0032641bu, 0x0033a708u, 0x00039709u, 0x0401660bu,
         0x00019602u, 0x00019602u, 0x00019602u, 0x0011641cu, 0x00019602u, 0x00019805u, 0x0001a721u,
@@ -324,7 +324,7 @@ static inline derrno_verdict derrno_nats_classify(int32_t native) {
 
 // Returns the verdict for a number in the jetstream domain, using an inline lookup.
 static inline derrno_verdict derrno_jetstream_classify(int32_t native) {
-    static const derrno_verdict dense[228] = {
+    static const uint32_t dense[228] = {
         0x0003a720u, 0x0403a602u, 0x0005521au, 0x0405a721u, 0x00039707u, 0x00056315u, 0x00056317u,
         0x00056316u, 0x00039707u, 0x00039602u, 0x0003a825u, 0x0403660cu, 0x0403660bu, 0x00039602u,
         0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u, 0x0403a602u,
@@ -366,7 +366,7 @@ static inline derrno_verdict derrno_jetstream_classify(int32_t native) {
 
 // Returns the verdict for a number in the nats_status domain, using an inline lookup.
 static inline derrno_verdict derrno_nats_status_classify(int32_t native) {
-    static const derrno_verdict dense[64] = {
+    static const uint32_t dense[64] = {
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
@@ -395,7 +395,7 @@ static inline derrno_verdict derrno_nats_status_classify(int32_t native) {
 
 // Returns the verdict for a number in the nats_err domain, using an inline lookup.
 static inline derrno_verdict derrno_nats_err_classify(int32_t native) {
-    static const derrno_verdict dense[54] = {
+    static const uint32_t dense[54] = {
         0x0033a708u, 0x00339408u, 0x0033a408u, 0x0033a708u, 0x0033a708u, 0x0033621fu, 0x0033621fu,
         0x0033521fu, 0x0003a70du, 0x0033970au, 0x0033641bu, 0x0013a720u, 0x00339604u, 0x00339604u,
         0x00339602u, 0x00339707u, 0x00339602u, 0x00039602u, 0x0003a602u, 0x00039709u, 0x00039709u,
@@ -412,7 +412,7 @@ static inline derrno_verdict derrno_nats_err_classify(int32_t native) {
 
 // Returns the verdict for a number in the nats_client domain, using an inline lookup.
 static inline derrno_verdict derrno_nats_client_classify(int32_t native) {
-    static const derrno_verdict dense[101] = {
+    static const uint32_t dense[101] = {
         0x0001a801u, 0x0001621du, 0x0003521au, 0x0032641bu, 0x00019221u, 0x0032641bu, 0x0001621du,
         0x0051641cu, 0x0001970au, 0x0001970au, 0x0001970au, 0x0011641cu, 0x00019602u, 0x00019602u,
         0x0001a721u, 0x00019602u, 0x0053a708u, 0x0052521au, 0x00019824u, 0x00019604u, 0x0051621du,
@@ -436,7 +436,7 @@ static inline derrno_verdict derrno_nats_client_classify(int32_t native) {
 
 // Returns the verdict for a number in the nats_micro domain, using an inline lookup.
 static inline derrno_verdict derrno_nats_micro_classify(int32_t native) {
-    static const derrno_verdict dense[76] = {
+    static const uint32_t dense[76] = {
         0x0006a602u, 0x00019602u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u,
         0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u,
         0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u, 0x8006a801u,
@@ -473,18 +473,6 @@ static inline derrno_verdict derrno_nats_micro_classify(int32_t native) {
 }
 // END lookup
 
-// For derrno_decode_nats(): a control line, such as "-ERR ...".
-// vendor: omit
-#define DERRNO_NATS_PART_LINE 0
-
-// For derrno_decode_nats(): the header block of a message.
-// vendor: omit
-#define DERRNO_NATS_PART_HEADERS 1
-
-// For derrno_decode_nats(): the JSON body of a JetStream reply or acknowledgement.
-// vendor: omit
-#define DERRNO_NATS_PART_JETSTREAM 2
-
 #ifdef __cplusplus
 extern "C" {
 #endif // __cplusplus
@@ -510,19 +498,18 @@ struct derrno_status derrno_from_jetstream(int32_t err_code,
 // `text` is NULL or a NUL-terminated string.
 struct derrno_status derrno_from_nats_client(int32_t status, int32_t js_err_code, const char *text);
 
-// Decodes data from a NATS server.
-// `part` is a DERRNO_NATS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
-// Library only.
-//
-// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-int derrno_decode_nats(int part,
-                       const uint8_t *data,
-                       size_t len,
-                       struct derrno_decoded *out,
-                       size_t out_size);
-
 #ifdef __cplusplus
 }  // extern "C"
 #endif  // __cplusplus
+
+// C evaluates arguments in an unspecified order. This macro ensures that a call passed as the first
+// argument finishes before its error code and text are read.
+#ifdef __GNUC__
+#define derrno_from_nats_client(status, js_err_code, text) \
+    __extension__({ \
+        const int32_t derrno_first_ = (status); \
+        (derrno_from_nats_client)(derrno_first_, js_err_code, text); \
+    })
+#endif
 
 #endif

@@ -34,7 +34,7 @@
 
 // Returns the verdict for a number in the redis domain, using an inline lookup.
 static inline derrno_verdict derrno_redis_classify(int32_t native) {
-    static const derrno_verdict dense[36] = {
+    static const uint32_t dense[36] = {
         0x0303a602u, 0x0203a602u, 0x00039708u, 0x00039708u, 0x0203a709u, 0x0003560bu, 0x0003521au,
         0x00035210u, 0x0003920du, 0x0003100bu, 0x0003531au, 0x0204a70eu, 0x00035316u, 0x0203a721u,
         0x00235611u, 0x00039219u, 0x0303660cu, 0x0303660cu, 0x0203660bu, 0x0003121eu, 0x00039707u,
@@ -49,7 +49,7 @@ static inline derrno_verdict derrno_redis_classify(int32_t native) {
 
 // Returns the verdict for a number in the hiredis domain, using an inline lookup.
 static inline derrno_verdict derrno_hiredis_classify(int32_t native) {
-    static const derrno_verdict dense[9] = {
+    static const uint32_t dense[9] = {
         0x0051a801u, 0x00000000u, 0x0052641bu, 0x00519201u, 0x0052641bu, 0x0052a824u, 0x0051a421u,
         0x0052641du, 0x8000a801u,
     };

@@ -309,7 +309,7 @@
 
 // Returns the verdict for a number in the sqlstate domain, using an inline lookup.
 static inline derrno_verdict derrno_sqlstate_classify(int32_t native) {
-    static const derrno_verdict dense[2] = {
+    static const uint32_t dense[2] = {
         0x00000000u, 0x8000a801u,
     };
     static const uint64_t sparse[284] = {

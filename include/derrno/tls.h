@@ -164,7 +164,7 @@
 
 // Returns the verdict for a number in the tls_alert domain, using an inline lookup.
 static inline derrno_verdict derrno_tls_alert_classify(int32_t native) {
-    static const derrno_verdict dense[32] = {
+    static const uint32_t dense[32] = {
         0x0032a423u, 0x0032a423u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0032970au,
@@ -188,7 +188,7 @@ static inline derrno_verdict derrno_tls_alert_classify(int32_t native) {
 
 // Returns the verdict for a number in the x509 domain, using an inline lookup.
 static inline derrno_verdict derrno_x509_classify(int32_t native) {
-    static const derrno_verdict dense[106] = {
+    static const uint32_t dense[106] = {
         0x00000000u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
         0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
         0x0032970au, 0x0032970au, 0x0032970au, 0x0032a221u, 0x0032970au, 0x0032970au, 0x0032970au,

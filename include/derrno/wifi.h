@@ -96,7 +96,7 @@
 
 // Returns the verdict for a number in the wifi domain, using an inline lookup.
 static inline derrno_verdict derrno_wifi_classify(int32_t native) {
-    static const derrno_verdict dense[61] = {
+    static const uint32_t dense[61] = {
         0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0002a220u, 0x0032641bu, 0x0032641bu,
         0x0032641bu, 0x0002a413u, 0x00029707u, 0x00029707u, 0x0032241bu, 0x00029824u, 0x0032a41bu,
         0x0002621du, 0x0032641bu, 0x00029824u, 0x00029707u, 0x00029707u, 0x00029707u, 0x00029707u,

@@ -62,7 +62,7 @@
 
 // Returns the verdict for a number in the zookeeper domain, using an inline lookup.
 static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
-    static const derrno_verdict dense[129] = {
+    static const uint32_t dense[129] = {
         0x0003521fu, 0x8000a801u, 0x00039720u, 0x00439708u, 0x00039707u, 0x0031641du, 0x0003560bu,
         0x0003960du, 0x0003930eu, 0x00335415u, 0x00000000u, 0x0051641cu, 0x0053a708u, 0x00039602u,
         0x00019805u, 0x0043a414u, 0x0003960du, 0x0003560cu, 0x8000a801u, 0x0003960du, 0x8000a801u,
@@ -90,7 +90,7 @@ static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
 
 // Returns the verdict for a number in the kazoo domain, using an inline lookup.
 static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
-    static const derrno_verdict dense[50] = {
+    static const uint32_t dense[50] = {
         0x0001a801u, 0x0001a801u, 0x0006281eu, 0x00019602u, 0x0041541cu, 0x0032641bu, 0x0001621du,
         0x00016210u, 0x00019708u, 0x0041641cu, 0x00015110u, 0x0041681du, 0x0041281eu, 0x0001621du,
         0x0001621du, 0x0001621du, 0x00000000u, 0x00035511u, 0x0007a825u, 0x0031a413u, 0x0003e823u,
@@ -106,22 +106,6 @@ static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
 }
 // END lookup
 
-// For derrno_decode_zookeeper(): the reply to an ordinary request.
-// vendor: omit
-#define DERRNO_ZOOKEEPER_PART_REPLY 0
-
-// For derrno_decode_zookeeper(): the reply to a connect request.
-// vendor: omit
-#define DERRNO_ZOOKEEPER_PART_CONNECT 1
-
-// For derrno_decode_zookeeper(): the reply to a multi request.
-// vendor: omit
-#define DERRNO_ZOOKEEPER_PART_MULTI 2
-
-// For derrno_decode_zookeeper(): the reply to a read-only multi request.
-// vendor: omit
-#define DERRNO_ZOOKEEPER_PART_MULTI_READ 3
-
 #ifdef __cplusplus
 extern "C" {
 #endif // __cplusplus
@@ -133,29 +117,6 @@ struct derrno_status derrno_from_zookeeper_state(int32_t state);
 // Returns the status for a libzookeeper result and the handle's zoo_state(), or 0 if that is
 // unknown. With libzookeeper's header at hand, use derrno_from_zookeeper().
 struct derrno_status derrno_from_zookeeper_client(int32_t rc, int32_t state);
-
-// Decodes a reply from a ZooKeeper server.
-// `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
-// Library only.
-//
-// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-int derrno_decode_zookeeper(int part,
-                            const uint8_t *data,
-                            size_t len,
-                            struct derrno_decoded *out,
-                            size_t out_size);
-
-// Iterates over the results of a multi request. Pass the same `part` that you passed to
-// derrno_decode_zookeeper(), along with the `detail` field of that function's output. Set `*at` to
-// 0 before the first call. Returns false after the last result, if the input is malformed, or if a
-// pointer is NULL. Library only.
-//
-// `detail` is NULL or points to `len` bytes; `at` and `out` are NULL or point to a writable value.
-bool derrno_zookeeper_result(int part,
-                             const uint8_t *detail,
-                             size_t len,
-                             size_t *at,
-                             struct derrno_status *out);
 
 #ifdef __cplusplus
 }  // extern "C"

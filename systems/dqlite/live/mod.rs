@@ -9,7 +9,7 @@ mod sqlite;
 use std::path::PathBuf;
 use std::process::Command;
 
-use derrno_tests::workspace::{library, scratch, stdout, tool};
+use derrno_tests::workspace::{library, scratch, stdout};
 
 use crate::harness::{
     Server, assert_output_for, free_port, is_listening, program, programs, script,
@@ -103,5 +103,5 @@ fn the_demo_survives_a_repeated_transaction_and_a_late_join() {
 #[test]
 fn the_c_tutorial_prints_the_documented_output() {
     let directory = scratch("live-dqlite-tutorial");
-    stdout(script("dqlite/tutorial.py").arg(tool()).arg(directory));
+    stdout(script("dqlite/tutorial.py").arg(directory));
 }

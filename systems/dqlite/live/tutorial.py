@@ -1,4 +1,4 @@
-"""Follows docs/C.md, and compares the output. Arguments: the tool and an empty directory."""
+"""Follows docs/C.md, and compares the output. Argument: an empty directory."""
 
 import os
 import pathlib
@@ -8,10 +8,9 @@ import sys
 
 from process import ROOT, free_port
 
-tool, directory = sys.argv[1], pathlib.Path(sys.argv[2])
+directory = pathlib.Path(sys.argv[1])
 page = (ROOT / "docs/C.md").read_text().replace("9001", str(free_port()))
 script = """
-derrno() { "$TOOL" "$@" >&2; }
 cc() { command cc -Wall -Wextra -Wpedantic -Werror "$@"; }
 trap 'kill -9 $! 2> /dev/null || true' EXIT
 """
@@ -25,6 +24,6 @@ for language, block in re.findall(r"```(\w+)\n(.*?)```", page, re.DOTALL):
         script += block
     else:
         expected += block
-environment = os.environ | {"DERRNO": str(ROOT), "TOOL": tool}
+environment = os.environ | {"DERRNO": str(ROOT)}
 output = subprocess.check_output(["sh", "-ec", script], cwd=directory, env=environment, text=True)
 assert expected and output == expected, output

@@ -23,12 +23,24 @@ fn readme_c_program_prints_the_documented_output() {
     let archive = cargo::build().join("libderrno.a").display().to_string();
     // Before glibc 2.34, Rust's standard library needs these system libraries.
     let archive = [archive, "-lpthread".to_owned(), "-ldl".to_owned()];
-    for library in [archive, cargo::link_args()] {
+    let path = |path: &str| root(path).display().to_string();
+    let headers = [
+        format!("-I{}", path("include")),
+        "-includederrno/dqlite.h".to_owned(),
+    ];
+    let two_files = vec![
+        format!("-I{}", path("amalgamation")),
+        path("amalgamation/derrno.c"),
+    ];
+    for library in [
+        two_files,
+        [&headers[..], &archive].concat(),
+        [&headers[..], &cargo::link_args()].concat(),
+    ] {
         let mut cc = Command::new("cc");
         cc.args([
-            "-std=c99", "-Wall", "-Wextra", "-Werror", "main.c", "-o", "main", "-I",
-        ])
-        .arg(root("include"));
+            "-std=c99", "-Wall", "-Wextra", "-Werror", "main.c", "-o", "main",
+        ]);
         run(cc.args(&library).current_dir(&out));
         assert_eq!(
             stdout(&mut Command::new(out.join("main"))),

@@ -164,7 +164,10 @@ fn errors(out: &Path, header: &str, expression: &str, arguments: &[String]) -> S
 fn using_an_omitted_feature_fails_to_build() {
     let out = scratch("vendor-omissions");
     let copy = vendored(&vendor(&out, "lwip"));
-    assert_eq!(errors(&out, "lwip", "derrno_lwip_classify(1).bits", &copy), "");
+    assert_eq!(
+        errors(&out, "lwip", "derrno_lwip_classify(1).bits", &copy),
+        ""
+    );
     // The headers of an installed library may be on the include path too.
     let mixed = [&copy[..], &library()[..1]].concat();
     for (header, expression, missing) in [
@@ -268,6 +271,17 @@ fn the_default_copy_is_two_self_contained_files() {
         text.len()
     );
     assert!(lines <= MAX_LINES, "{lines} lines");
+}
+
+/// The generator writes the committed copy from the data files, and the tool from compiled tables.
+#[test]
+fn the_committed_copy_is_what_the_tool_writes() {
+    let copy = vendor_exactly(&scratch("vendor-committed"), "dqlite --names --retry");
+    for name in ["derrno.h", "derrno.c"] {
+        let written = fs::read_to_string(copy.join(name)).expect(name);
+        let is_same = written == read(&format!("amalgamation/{name}"));
+        assert!(is_same, "{name} is stale; run `cargo xtask generate`");
+    }
 }
 
 /// Prints the kind of a custom code, and whether Kafka's success ends a request as done.

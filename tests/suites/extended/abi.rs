@@ -66,8 +66,8 @@ fn layout(record: &Value) -> String {
 fn shared_macro(line: &str) -> Option<String> {
     let (name, value) = line.strip_prefix("#define ")?.split_once(' ')?;
     let group = name.strip_prefix("DERRNO_")?.split('_').next()?;
-    let is_shared = SHARED_MACROS.split(' ').any(|word| word == group)
-        || name == "DERRNO_HTTP_STATUS_OFFSET";
+    let is_shared =
+        SHARED_MACROS.split(' ').any(|word| word == group) || name == "DERRNO_HTTP_STATUS_OFFSET";
     if value.starts_with("DERRNO_CONTEXT_(") {
         return Some(format!("{name}.number"));
     }
@@ -88,7 +88,9 @@ fn client_adapters() -> Vec<String> {
             let types = parameters.split(',');
             let types = Vec::from_iter(types.map(|it| it.trim_end_matches(is_in_name).trim()));
             let types = types.join(", ");
-            lines.push(format!("inline derrno_from_{name}: struct derrno_status ({types})"));
+            lines.push(format!(
+                "inline derrno_from_{name}: struct derrno_status ({types})"
+            ));
         }
     }
     lines
@@ -135,7 +137,9 @@ fn snapshot_lines() -> [Vec<String>; 2] {
             stable.insert(format!("inline {name}: {signature}"));
         }
     }
-    let linked = stable.union(&internal).filter(|line| line.starts_with("function "));
+    let linked = stable
+        .union(&internal)
+        .filter(|line| line.starts_with("function "));
     assert_eq!(linked.count(), exported.len());
 
     let variants = own("EnumDecl").flat_map(|node| children(node, "EnumConstantDecl"));
@@ -145,13 +149,19 @@ fn snapshot_lines() -> [Vec<String>; 2] {
     let mut structs = Vec::from_iter(own("RecordDecl"));
     structs.retain(|node| node["completeDefinition"] == true);
     let revision = headers::internal_revision().to_string();
-    let parts = [(stable, "DERRNO_ABI_VERSION", false), (internal, &revision, true)];
+    let parts = [
+        (stable, "DERRNO_ABI_VERSION", false),
+        (internal, &revision, true),
+    ];
     parts.map(|(functions, version, wants_internal)| {
         // A struct that both kinds of function use is stable.
         let prototypes = String::from_iter(functions.iter().map(String::as_str));
         let used = structs.extract_if(.., |node| prototypes.contains(name_of(node)));
         let mut code = String::from_iter(used.map(layout));
-        for name in constants.iter().filter(|it| is_internal(it) == wants_internal) {
+        for name in constants
+            .iter()
+            .filter(|it| is_internal(it) == wants_internal)
+        {
             code += &format!("printf(\"constant {name} %lld\\n\", (long long){name});\n");
         }
         let program = format!(
@@ -282,7 +292,11 @@ fn with_headers_of_another_revision_only_the_stable_functions_link() {
     let other = read("include/derrno.h").replace("##_internal", "##_internal9");
     let retry = "struct derrno_retry r; DERRNO_RETRY(&r, .operation = DERRNO_OP_READ) break;";
     let log = "struct derrno_frame frame; derrno_log_peek(&frame);";
-    for (body, is_stable) in [("derrno_classify(derrno_ok());", true), (retry, false), (log, false)] {
+    for (body, is_stable) in [
+        ("derrno_classify(derrno_ok());", true),
+        (retry, false),
+        (log, false),
+    ] {
         let program = format!(
             "#include <derrno/log.h>\n#include <derrno/retry.h>\nDERRNO_LOG_DEFINE(4);\n\
              int main(void) {{ {body} }}\n"
@@ -290,8 +304,13 @@ fn with_headers_of_another_revision_only_the_stable_functions_link() {
         write(&out, &[("other/derrno.h", &other), ("main.c", &program)]);
         let links = |first: &str| {
             let mut cc = Command::new("cc");
-            cc.current_dir(&out).args(["-O1", "-fwhole-program", first, "-I"]);
-            let output = cc.arg(root("include")).arg("main.c").args(archive()).output();
+            cc.current_dir(&out)
+                .args(["-O1", "-fwhole-program", first, "-I"]);
+            let output = cc
+                .arg(root("include"))
+                .arg("main.c")
+                .args(archive())
+                .output();
             output.expect("cc runs").status.success()
         };
         assert!(links("-I."), "{body}");

@@ -110,7 +110,10 @@ fn verdicts_do_not_link_names_and_names_do_not_link_messages() {
     let texts = [row.name(), row.message()].map(|text| text.expect("a listed code"));
     let empty = linked(&out, "return n;").len();
     for (call, expected) in [
-        ("derrno_may_retry(derrno_classify(code), DERRNO_OP_READ)", [false, false]),
+        (
+            "derrno_may_retry(derrno_classify(code), DERRNO_OP_READ)",
+            [false, false],
+        ),
         (
             "*derrno_name(code) + (int)derrno_format(NULL, 0, code)",
             [true, false],

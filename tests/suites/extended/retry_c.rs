@@ -198,20 +198,50 @@ fn mistakes_do_not_compile() {
     }
 
     for (right, wrong) in [
-        ("derrno_in_doubt(v)", "derrno_in_doubt(derrno_retry_outcome(r))"),
+        (
+            "derrno_in_doubt(v)",
+            "derrno_in_doubt(derrno_retry_outcome(r))",
+        ),
         ("derrno_in_doubt(v)", "derrno_in_doubt(2)"),
-        ("derrno_may_retry(v, DERRNO_OP_READ)", "derrno_may_retry(DERRNO_OP_READ, v)"),
-        ("derrno_effect(v) == DERRNO_EFFECT_APPLIED", "derrno_effect(v) == DERRNO_DONE"),
-        ("derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED", "derrno_effect(v) == DERRNO_FAILED"),
-        ("derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED", "derrno_effect(v) == DERRNO_IN_DOUBT"),
-        ("derrno_retry_outcome(r) == DERRNO_DONE", "derrno_retry_outcome(r) == DERRNO_EFFECT_APPLIED"),
-        ("derrno_lost(v) == DERRNO_LOST_SESSION", "derrno_kind(v) == DERRNO_LOST_SESSION"),
-        ("derrno_retry_lost(r) == DERRNO_LOST_LINK", "derrno_retry_lost(r) == DERRNO_KIND_CLOSED"),
+        (
+            "derrno_may_retry(v, DERRNO_OP_READ)",
+            "derrno_may_retry(DERRNO_OP_READ, v)",
+        ),
+        (
+            "derrno_effect(v) == DERRNO_EFFECT_APPLIED",
+            "derrno_effect(v) == DERRNO_DONE",
+        ),
+        (
+            "derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED",
+            "derrno_effect(v) == DERRNO_FAILED",
+        ),
+        (
+            "derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED",
+            "derrno_effect(v) == DERRNO_IN_DOUBT",
+        ),
+        (
+            "derrno_retry_outcome(r) == DERRNO_DONE",
+            "derrno_retry_outcome(r) == DERRNO_EFFECT_APPLIED",
+        ),
+        (
+            "derrno_lost(v) == DERRNO_LOST_SESSION",
+            "derrno_kind(v) == DERRNO_LOST_SESSION",
+        ),
+        (
+            "derrno_retry_lost(r) == DERRNO_LOST_LINK",
+            "derrno_retry_lost(r) == DERRNO_KIND_CLOSED",
+        ),
     ] {
         let body = |test| format!("derrno_verdict v = {{0}}; (void)v; if ({test}) return 1;");
         for compiler in ["gcc", "clang", "g++"] {
-            assert!(compiles(compiler, "retry.h", &[], &body(right)), "{compiler}: {right}");
-            assert!(!compiles(compiler, "retry.h", &[], &body(wrong)), "{compiler}: {wrong}");
+            assert!(
+                compiles(compiler, "retry.h", &[], &body(right)),
+                "{compiler}: {right}"
+            );
+            assert!(
+                !compiles(compiler, "retry.h", &[], &body(wrong)),
+                "{compiler}: {wrong}"
+            );
         }
     }
 
@@ -253,9 +283,15 @@ fn mistakes_do_not_compile() {
             "derrno::with_facts(derrno_ok(), DERRNO_OP_IDEMPOTENT);",
             false,
         ),
-        ("derrno::classify(derrno_ok()).may_retry(DERRNO_OP_IDEMPOTENT);", true),
+        (
+            "derrno::classify(derrno_ok()).may_retry(DERRNO_OP_IDEMPOTENT);",
+            true,
+        ),
         ("derrno::classify(derrno_ok()).may_retry();", false),
-        ("derrno::classify(derrno_ok()).may_retry(derrno::fact::read);", false),
+        (
+            "derrno::classify(derrno_ok()).may_retry(derrno::fact::read);",
+            false,
+        ),
     ] {
         let flags = ["-include", "derrno.hpp"];
         assert_eq!(compiles("g++", "retry.hpp", &flags, body), valid, "{body}");

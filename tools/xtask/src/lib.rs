@@ -3,6 +3,7 @@
 //!
 //! It is built without the tables that it writes, so it still runs when they are stale or missing.
 
+mod amalgamation;
 mod cpp;
 mod data;
 mod documents;
@@ -54,6 +55,7 @@ pub fn generate(root: &Path) -> Result<Files, Problems> {
     }
     files.extend(repository::moved_to(&url));
     files.extend(header::files(&data));
+    files.extend(amalgamation::files(&data.domains, &files));
     files.extend(go::files(&data, &repository::go_module(&url)));
     files.insert(cpp::PATH.to_owned(), cpp::generate());
     files.extend(

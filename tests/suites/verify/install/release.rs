@@ -113,6 +113,32 @@ fn firmware_archive(out: &Path) -> PathBuf {
     out.join(concat!("dist-embedded/derrno-", env!("CARGO_PKG_VERSION")))
 }
 
+#[test]
+fn the_release_has_a_two_file_copy_for_each_main_system() {
+    let out = scratch("adopt-copies");
+    let mut make = Command::new("make");
+    make.current_dir(root(""))
+        .args(["-s", "dist-c"])
+        .env("CARGO_TARGET_DIR", &out);
+    run(make.arg(format!("VENDOR={} vendor", tool().display())));
+    for (system, function) in [
+        ("dqlite", "derrno_from_dqlite_node"),
+        ("nats", "derrno_jetstream_publish"),
+        ("zookeeper", "derrno_zookeeper_create_once"),
+        ("fluss", "derrno_from_fluss"),
+        ("fauna", "derrno_from_fauna"),
+    ] {
+        let name = format!("derrno-{}-c-{system}", env!("CARGO_PKG_VERSION"));
+        let main =
+            format!("#include \"{name}/derrno.h\"\nint main(void) {{ (void){function}; }}\n");
+        write(&out, &[("main.c", &main)]);
+        let script = format!(
+            "tar -xzf dist-c/{name}.tar.gz && cc -DTHREADED -Wall -Werror -O1 main.c {name}/derrno.c"
+        );
+        run(Command::new("sh").args(["-c", &script]).current_dir(&out));
+    }
+}
+
 /// Builds the component for a Cortex-M0 with plain CMake, and with stubs for the CMake functions of
 /// ESP-IDF and Zephyr.
 #[test]

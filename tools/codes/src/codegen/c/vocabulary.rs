@@ -19,11 +19,19 @@ fn fields() -> [Field; 6] {
         }};
     }
     [
-        field!("kind", "What happened.", (0..Kind::COUNT).map(Kind::from_number)),
+        field!(
+            "kind",
+            "What happened.",
+            (0..Kind::COUNT).map(Kind::from_number)
+        ),
         field!("advice", "What the caller should do.", Advice::ALL.iter()),
         field!("effect", "Whether a write was applied.", Effect::ALL.iter()),
         field!("severity", "How severe the error is.", Severity::ALL.iter()),
-        field!("origin", "Which component reported the error.", Origin::ALL.iter()),
+        field!(
+            "origin",
+            "Which component reported the error.",
+            Origin::ALL.iter()
+        ),
         field!(
             "lost",
             "The resource that the error invalidated. Replace it before the next attempt.",
@@ -50,7 +58,10 @@ pub fn typed_constants() -> String {
 pub fn vocabulary() -> String {
     let mut text = String::new();
     for (field, comment, values) in fields() {
-        let _ = writeln!(text, "\n// {comment}\nenum derrno_{field} DERRNO_OPEN_ENUM_ {{");
+        let _ = writeln!(
+            text,
+            "\n// {comment}\nenum derrno_{field} DERRNO_OPEN_ENUM_ {{"
+        );
         for (name, number) in values {
             let _ = writeln!(text, "    {name} = {number},");
         }
