@@ -32,6 +32,9 @@ def declarations(source, is_cpp):
         source,
         flags=re.M | re.S,
     )
+    source = re.sub(r"^#if.*__clang__.*\n(#define .*\n)+#endif\n", "", source, flags=re.M)
+    source = re.sub(r"^(// vendor: .*|#define .* DERRNO_INTERNAL_\(.*)\n", "", source, flags=re.M)
+    source = source.replace(" DERRNO_OPEN_ENUM_ {", " {").partition("// --- Internal")[0]
     if not is_cpp:
         source = re.sub(
             r"^#ifdef __cplusplus\n.*?^#e(lse|ndif).*?\n", "", source, flags=re.M | re.S

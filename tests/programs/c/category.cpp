@@ -36,7 +36,7 @@ void rows() {
             CHECK(std::string(ec.category().name()) == derrno_domain_name(domain) &&
                   ec.message() == derrno_message(row.status));
             CHECK(derrno::classify(ec).get().bits == derrno_classify(row.status).bits);
-            const int kind = derrno_kind(derrno_classify(row.status));
+            const unsigned kind = derrno_kind(derrno_classify(row.status));
             CHECK(ec == static_cast<derrno::kind>(kind) &&
                   ec != static_cast<derrno::kind>(kind + 1));
         }
@@ -52,7 +52,7 @@ void conditions() {
     const derrno::verdict verdict = derrno::classify(ec);
     CHECK(verdict.advice() == derrno::advice::fix_request &&
           verdict.effect() == derrno::effect::not_applied);
-    CHECK(!verdict.may_retry() && !verdict.is_ok() && !verdict.is_unlisted());
+    CHECK(!verdict.may_retry(DERRNO_OP_READ) && !verdict.is_ok() && !verdict.is_unlisted());
 
     // Without their contexts, these codes would be misclassified as a success and a definite
     // failure.

@@ -41,9 +41,11 @@ fn c_guide_programs_print_the_documented_output() {
         count += 1;
     }
     let named = ["insert.cpp"]; // run by the next test
+    let example = read("examples/nats.c"); // run by a live test
     let programs = blocks
         .iter()
         .filter(|(language, _)| matches!(*language, "c" | "cpp"))
+        .filter(|(_, source)| !source.lines().all(|line| example.contains(line)))
         .count();
     assert_eq!(
         programs,
