@@ -34,6 +34,7 @@ def declarations(source, is_cpp):
     )
     source = re.sub(r"^#if.*__clang__.*\n(#define .*\n)+#endif\n", "", source, flags=re.M)
     source = re.sub(r"^(// vendor: .*|#define .* DERRNO_INTERNAL_\(.*)\n", "", source, flags=re.M)
+    source = source.replace("class DERRNO_NODISCARD_ ", "class ")
     source = source.replace(" DERRNO_OPEN_ENUM_ {", " {").partition("// --- Internal")[0]
     if not is_cpp:
         source = re.sub(
@@ -79,7 +80,7 @@ def interface(declaration):
     else:
         head = declaration.split("{")[0].rstrip(" ;\n")
         name, text = (
-            re.search(r"(\w*)\W*(\(|=|$)", head)[1],
+            re.search(r"(\w*)\W*(\(|=|$)", re.sub(r"^template .*>\n", "", head))[1],
             head.removeprefix("static inline ") + ";",
         )
     return (None if name.endswith("_") else name), text
