@@ -29,12 +29,13 @@ static inline void effect_seen(struct derrno_status code, int applied) {
 
 // Prints the code, its effect and the retry decision for a write with these DERRNO_OP_* options.
 static inline void advise_in(const char *what, struct derrno_status code, int options) {
+    const int plain = options | DERRNO_OP_SINGLE_WRITE;
     char text[200];
     derrno_verdict v = derrno_classify(code);
     derrno_format(text, sizeof text, code);
     printf("%s | %s | %s | %s\n", what, text, derrno_effect_name(derrno_effect(v)),
            derrno_is_ok(v)                                        ? "done"
-           : derrno_may_retry(v, options)                         ? "retry"
+           : derrno_may_retry(v, plain)                           ? "retry"
            : derrno_may_retry(v, options | DERRNO_OP_IDEMPOTENT)  ? "retry if idempotent"
            : derrno_may_retry(v, options | DERRNO_OP_TRANSACTION) ? "redo from the start"
                                                                   : "do not retry");
