@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_bae6e985e7ca
+#ifndef DERRNO_COPY_e0cbacfe6ae3
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 
@@ -92,13 +92,14 @@ static uint32_t derrno_hash_(int32_t first, uint32_t second, uint32_t factor) {
 // =================================================================================================
 // Verdicts of dqlite (domain 2). canonical/dqlite dqlite.h, gateway.c, translate.c 1.18.6 and 1.11.1; go-dqlite d839b0a
 enum {
-    DERRNO_IN_DQLITE_WIRE = 1, DERRNO_IN_DQLITE_LEGACY = 2,
+    DERRNO_IN_DQLITE_WIRE = 1, DERRNO_IN_DQLITE_LEGACY = 2, DERRNO_IN_DQLITE_COLUMN_COUNT = 3,
 };
 static const struct { int16_t native; uint8_t context; uint8_t verdict[3]; } derrno_dqlite_rows_[] = {
     DERRNO_ROW_(0, ANY, OK, NONE, NONE, INFO, UNKNOWN, NOTHING, 0), // DQLITE_OK
     DERRNO_ROW_(0, DQLITE_WIRE, UNKNOWN, STOP, MAYBE_APPLIED, ERROR, SERVER, NOTHING, DERRNO_DOUBT_UNKNOWN), // SQLITE_OK
     DERRNO_ROW_(0, TEXT(16, "empty statement"), INVALID_ARGUMENT, FIX_REQUEST, NOT_APPLIED, ERROR, SERVER, NOTHING, 0), // SQLITE_OK
-    DERRNO_ROW_(1, ANY, UNKNOWN, STOP, NOT_APPLIED, ERROR, SERVER, HANDLE, 0), // DQLITE_ERROR
+    DERRNO_ROW_(1, ANY, UNKNOWN, STOP, MAYBE_APPLIED, ERROR, SERVER, HANDLE, DERRNO_DOUBT_UNKNOWN), // DQLITE_ERROR
+    DERRNO_ROW_(1, DQLITE_COLUMN_COUNT, UNKNOWN, STOP, MAYBE_APPLIED, ERROR, SERVER, NOTHING, DERRNO_DOUBT_UNKNOWN), // SQLITE_ERROR
     DERRNO_ROW_(1, TEXT(16, "nonempty statement tail"), INVALID_ARGUMENT, FIX_REQUEST, NOT_APPLIED, ERROR, SERVER, NOTHING, 0), // SQLITE_ERROR
     DERRNO_ROW_(1, TEXT(17, "unrecognized schema version"), UNSUPPORTED, FIX_REQUEST, NOT_APPLIED, ERROR, SERVER, NOTHING, 0), // SQLITE_ERROR
     DERRNO_ROW_(1, TEXT(18, "bind parameters"), INVALID_ARGUMENT, FIX_REQUEST, NOT_APPLIED, ERROR, SERVER, NOTHING, 0), // SQLITE_ERROR
@@ -122,6 +123,7 @@ static const struct { int16_t native; uint8_t context; uint8_t verdict[3]; } der
     DERRNO_ROW_(1, TEXT(36, "{thing} already exists"), ALREADY_EXISTS, FIX_REQUEST, NOT_APPLIED, WARNING, SERVER, NOTHING, 0), // SQLITE_ERROR
     DERRNO_ROW_(1, TEXT(37, "there is already a{thing} named {name}"), ALREADY_EXISTS, FIX_REQUEST, NOT_APPLIED, WARNING, SERVER, NOTHING, 0), // SQLITE_ERROR
     DERRNO_ROW_(1, TEXT(38, "no more rows available"), UNAVAILABLE, REFRESH, NOT_APPLIED, WARNING, CLUSTER, SESSION, 0), // SQLITE_ERROR
+    DERRNO_ROW_(1, TEXT(39, "no such index: {name}"), NOT_FOUND, FIX_REQUEST, NOT_APPLIED, WARNING, SERVER, NOTHING, 0), // SQLITE_ERROR
     DERRNO_ROW_(2, ANY, MISUSE, STOP, NOT_APPLIED, ERROR, CLIENT, NOTHING, 0), // DQLITE_MISUSE
     DERRNO_ROW_(3, ANY, EXHAUSTED, BACKOFF, NOT_APPLIED, ERROR, HOST, HANDLE, 0), // DQLITE_NOMEM
     DERRNO_ROW_(3, TEXT(16, "failed to encode server"), EXHAUSTED, BACKOFF, NOT_APPLIED, ERROR, HOST, NOTHING, 0), // DQLITE_NOMEM
@@ -170,18 +172,18 @@ static const struct { int16_t native; uint8_t context; uint8_t verdict[3]; } der
 };
 
 static const uint8_t derrno_dqlite_shifts_[] = {
-    14, 0, 117, 123, 96, 0, 70, 121, 125, 120, 109, 67, 104, 4, 122, 2, 1, 0, 48, 89, 127, 2, 122, 105, 75, 0, 14, 91,
-    100, 23, 46, 0,
+    10, 0, 114, 123, 100, 0, 74, 119, 125, 117, 106, 68, 108, 5, 116, 4, 3, 44, 50, 85, 127, 5, 123, 106, 76, 0, 14, 90,
+    102, 32, 46, 3,
 };
 static const uint8_t derrno_dqlite_slots_[] = {
-    64, 38, 11, 20, 54, 40, 26, 29, 33, 15, 7, 66, 47, 55, 0, 65, 43, 32, 8, 68, 25, 18, 23, 48, 14, 58, 4, 69, 3, 53,
-    10, 39, 2, 37, 36, 63, 24, 22, 31, 57, 45, 13, 5, 0, 0, 0, 0, 16, 60, 0, 0, 0, 50, 41, 0, 0, 9, 51, 0, 19, 12, 0,
-    17, 0, 52, 27, 1, 0, 21, 49, 0, 28, 34, 0, 62, 30, 0, 0, 0, 0, 0, 0, 0, 67, 0, 0, 61, 0, 0, 0, 0, 0, 56, 0, 0, 0, 0,
-    0, 0, 0, 46, 0, 42, 35, 0, 0, 0, 0, 59, 0, 0, 0, 0, 0, 44, 0, 0, 0, 0, 6, 0, 0, 0, 0, 0, 0, 0, 0,
+    66, 40, 21, 27, 56, 12, 49, 31, 35, 42, 0, 16, 8, 67, 57, 68, 24, 45, 34, 70, 15, 19, 9, 50, 26, 60, 55, 71, 5, 39,
+    11, 28, 2, 25, 41, 65, 38, 3, 4, 23, 59, 33, 14, 6, 47, 0, 0, 0, 17, 0, 43, 52, 62, 0, 0, 0, 10, 0, 53, 13, 18, 0,
+    20, 0, 0, 1, 54, 29, 64, 22, 0, 0, 0, 0, 30, 32, 36, 0, 51, 0, 69, 0, 0, 0, 0, 0, 63, 0, 0, 0, 0, 0, 58, 0, 0, 0, 0,
+    0, 0, 37, 0, 0, 0, 48, 44, 0, 0, 0, 0, 0, 61, 0, 0, 0, 46, 0, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0, 0, 0,
 };
 
 static inline int32_t derrno_dqlite_find_(int32_t native, uint8_t context) {
-    const int last_context = 38;
+    const int last_context = 39;
     // A host skips the probe for a context that no row has. Firmware keeps the shorter code.
     if (sizeof(size_t) > 4 && context > last_context) context = 0;
     for (;; context = 0) {
@@ -658,158 +660,184 @@ static inline bool derrno_apply_(const struct derrno_rule_ *rule, struct derrno_
 // =================================================================================================
 // Text rules of dqlite.
 static const struct derrno_dqlite_wordings_ {
-    char s0[16]; char s1[41]; char s2[16]; char s3[27]; char s4[23]; char s5[24]; char s6[28]; char s7[22]; char s8[25];
-    char s9[14]; char s10[23]; char s11[23]; char s12[14]; char s13[41]; char s14[43]; char s15[48]; char s16[17];
-    char s17[19]; char s18[14]; char s19[23]; char s20[28]; char s21[13]; char s22[17]; char s23[22]; char s24[49];
-    char s25[25]; char s26[25]; char s27[23]; char s28[30]; char s29[24]; char s30[22]; char s31[24]; char s32[34];
-    char s33[24]; char s34[6]; char s35[46]; char s36[47]; char s37[23]; char s38[19]; char s39[25]; char s40[19];
-    char s41[19]; char s42[31]; char s43[19]; char s44[15]; char s45[22]; char s46[15]; char s47[26]; char s48[28];
-    char s49[11];
+    char s0[16]; char s1[41]; char s2[36]; char s3[16]; char s4[27]; char s5[23]; char s6[24]; char s7[28]; char s8[22];
+    char s9[25]; char s10[25]; char s11[14]; char s12[23]; char s13[23]; char s14[14]; char s15[41]; char s16[43];
+    char s17[48]; char s18[40]; char s19[17]; char s20[19]; char s21[14]; char s22[23]; char s23[28]; char s24[13];
+    char s25[17]; char s26[17]; char s27[22]; char s28[22]; char s29[19]; char s30[16]; char s31[49]; char s32[25];
+    char s33[25]; char s34[23]; char s35[30]; char s36[24]; char s37[22]; char s38[24]; char s39[34]; char s40[24];
+    char s41[6]; char s42[46]; char s43[47]; char s44[23]; char s45[19]; char s46[25]; char s47[12]; char s48[19];
+    char s49[19]; char s50[31]; char s51[19]; char s52[15]; char s53[22]; char s54[15]; char s55[25]; char s56[28];
+    char s57[26]; char s58[13]; char s59[11];
 } derrno_dqlite_wordings_ = {
     .s0 = "empty statement", // 0@16
     .s1 = "no connection to remote server available", // 1@25
-    .s2 = "bind parameters", // 1@18
-    .s3 = "leadership transfer failed", // 1@20
-    .s4 = "index \001 already exists", // 1@36
-    .s5 = "nonempty statement tail", // 1@16
-    .s6 = "unrecognized schema version", // 1@17
-    .s7 = "unrecognized token: \001", // 1@32
-    .s8 = "trigger \001 already exists", // 1@36
-    .s9 = "table \001 has \001", // 1@32
-    .s10 = "table \001 already exists", // 1@36
-    .s11 = "no more rows available", // 1@38
-    .s12 = "unknown error", // 1@28
-    .s13 = "cannot commit - no transaction is active", // 1@30
-    .s14 = "cannot rollback - no transaction is active", // 1@30
-    .s15 = "cannot start a transaction within a transaction", // 1@29
-    .s16 = "incomplete input", // 1@32
-    .s17 = "Resource not found", // 1@26
-    .s18 = "barrier error", // 1@33
-    .s19 = "near \"\001\": syntax error", // 1@32
-    .s20 = "there is already a\001 named \001", // 1@37
-    .s21 = "no such \001: \001", // 1@34
-    .s22 = "no such table: \001", // 1@31
-    .s23 = "no such table: main.\001", // 1@34
-    .s24 = "rows yielded when none expected for EXEC request", // 1@19
-    .s25 = "server ID already in use", // 1@22
-    .s26 = "server role is not valid", // 1@24
-    .s27 = "server ID is not valid", // 1@21
-    .s28 = "server address already in use", // 1@23
-    .s29 = "server is shutting down", // 1@27
-    .s30 = "view \001 already exists", // 1@36
-    .s31 = "failed to encode server", // 3@16
-    .s32 = "failed to dump main database file", // 3@17
-    .s33 = "failed to dump WAL file", // 3@18
-    .s34 = "abort", // 4@1
-    .s35 = "a configuration change is already in progress", // 5@19
-    .s36 = "a database for this connection is already open", // 5@18
-    .s37 = "checkpoint in progress", // 5@17
-    .s38 = "database is locked", // 5@16
-    .s39 = "stmt registry add failed", // 7@16
-    .s40 = "leader exec failed", // 10@16
-    .s41 = "no database opened", // 12@1
-    .s42 = "no statement with the given id", // 12@16
-    .s43 = "bad format version", // 15@1
-    .s44 = "not authorized", // 23@1
-    .s45 = "another row available", // 100@1
-    .s46 = "disk I/O error", // 778@1
-    .s47 = "unrecognized request type", // 1005@17
-    .s48 = "unrecognized cluster format", // 1005@19
-    .s49 = "not leader", // 8202@2
+    .s2 = "ON CONFLICT clause does not match \001", // 1@32
+    .s3 = "bind parameters", // 1@18
+    .s4 = "leadership transfer failed", // 1@20
+    .s5 = "index \001 already exists", // 1@36
+    .s6 = "nonempty statement tail", // 1@16
+    .s7 = "unrecognized schema version", // 1@17
+    .s8 = "unrecognized token: \001", // 1@32
+    .s9 = "trigger \001 already exists", // 1@36
+    .s10 = "ambiguous column name: \001", // 1@32
+    .s11 = "table \001 has \001", // 1@32
+    .s12 = "table \001 already exists", // 1@36
+    .s13 = "no more rows available", // 1@38
+    .s14 = "unknown error", // 1@28
+    .s15 = "cannot commit - no transaction is active", // 1@30
+    .s16 = "cannot rollback - no transaction is active", // 1@30
+    .s17 = "cannot start a transaction within a transaction", // 1@29
+    .s18 = "wrong number of arguments to function \001", // 1@32
+    .s19 = "incomplete input", // 1@32
+    .s20 = "Resource not found", // 1@26
+    .s21 = "barrier error", // 1@33
+    .s22 = "near \"\001\": syntax error", // 1@32
+    .s23 = "there is already a\001 named \001", // 1@37
+    .s24 = "no such \001: \001", // 1@34
+    .s25 = "no such index: \001", // 1@39
+    .s26 = "no such table: \001", // 1@31
+    .s27 = "no such table: main.\001", // 1@34
+    .s28 = "no such table: temp.\001", // 1@34
+    .s29 = "no such trigger: \001", // 1@39
+    .s30 = "no such view: \001", // 1@39
+    .s31 = "rows yielded when none expected for EXEC request", // 1@19
+    .s32 = "server ID already in use", // 1@22
+    .s33 = "server role is not valid", // 1@24
+    .s34 = "server ID is not valid", // 1@21
+    .s35 = "server address already in use", // 1@23
+    .s36 = "server is shutting down", // 1@27
+    .s37 = "view \001 already exists", // 1@36
+    .s38 = "failed to encode server", // 3@16
+    .s39 = "failed to dump main database file", // 3@17
+    .s40 = "failed to dump WAL file", // 3@18
+    .s41 = "abort", // 4@1
+    .s42 = "a configuration change is already in progress", // 5@19
+    .s43 = "a database for this connection is already open", // 5@18
+    .s44 = "checkpoint in progress", // 5@17
+    .s45 = "database is locked", // 5@16
+    .s46 = "stmt registry add failed", // 7@16
+    .s47 = "interrupted", // 9@1
+    .s48 = "leader exec failed", // 10@16
+    .s49 = "no database opened", // 12@1
+    .s50 = "no statement with the given id", // 12@16
+    .s51 = "bad format version", // 15@1
+    .s52 = "not authorized", // 23@1
+    .s53 = "another row available", // 100@1
+    .s54 = "disk I/O error", // 778@1
+    .s55 = "database does not exists", // 1002
+    .s56 = "unrecognized cluster format", // 1005@19
+    .s57 = "unrecognized request type", // 1005@17
+    .s58 = "not an error", // 1005
+    .s59 = "not leader", // 8202@2
 };
 
 static const struct derrno_rule_ derrno_dqlite_rules_[] = {
     {0, 16, 0, offsetof(struct derrno_dqlite_wordings_, s0), 15, 15, 15},
     {1, 25, 0, offsetof(struct derrno_dqlite_wordings_, s1), 40, 40, 40},
-    {1, 18, 0, offsetof(struct derrno_dqlite_wordings_, s2), 15, 15, 15},
-    {1, 20, 0, offsetof(struct derrno_dqlite_wordings_, s3), 26, 26, 26},
-    {1, 36, 0, offsetof(struct derrno_dqlite_wordings_, s4), 22, 6, 15},
-    {1, 16, 0, offsetof(struct derrno_dqlite_wordings_, s5), 23, 23, 23},
-    {1, 17, 0, offsetof(struct derrno_dqlite_wordings_, s6), 27, 27, 27},
-    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s7), 21, 20, 0},
-    {1, 36, 0, offsetof(struct derrno_dqlite_wordings_, s8), 24, 8, 15},
-    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s9), 13, 6, 0},
-    {1, 36, 10, offsetof(struct derrno_dqlite_wordings_, s10), 22, 6, 15},
-    {1, 38, 0, offsetof(struct derrno_dqlite_wordings_, s11), 22, 22, 22},
-    {1, 28, 0, offsetof(struct derrno_dqlite_wordings_, s12), 13, 13, 13},
-    {1, 30, 0, offsetof(struct derrno_dqlite_wordings_, s13), 40, 40, 40},
-    {1, 30, 0, offsetof(struct derrno_dqlite_wordings_, s14), 42, 42, 42},
-    {1, 29, 0, offsetof(struct derrno_dqlite_wordings_, s15), 47, 47, 47},
-    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s16), 16, 16, 16},
-    {1, 26, 0, offsetof(struct derrno_dqlite_wordings_, s17), 18, 18, 18},
-    {1, 33, 0, offsetof(struct derrno_dqlite_wordings_, s18), 13, 13, 13},
-    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s19), 22, 6, 15},
-    {1, 37, 0, offsetof(struct derrno_dqlite_wordings_, s20), 27, 18, 0},
-    {1, 34, 0, offsetof(struct derrno_dqlite_wordings_, s21), 12, 8, 0},
-    {1, 31, 22, offsetof(struct derrno_dqlite_wordings_, s22), 16, 15, 0},
-    {1, 34, 23, offsetof(struct derrno_dqlite_wordings_, s23), 21, 20, 0},
-    {1, 19, 0, offsetof(struct derrno_dqlite_wordings_, s24), 48, 48, 48},
-    {1, 22, 0, offsetof(struct derrno_dqlite_wordings_, s25), 24, 24, 24},
-    {1, 24, 0, offsetof(struct derrno_dqlite_wordings_, s26), 24, 24, 24},
-    {1, 21, 0, offsetof(struct derrno_dqlite_wordings_, s27), 22, 22, 22},
-    {1, 23, 0, offsetof(struct derrno_dqlite_wordings_, s28), 29, 29, 29},
-    {1, 27, 0, offsetof(struct derrno_dqlite_wordings_, s29), 23, 23, 23},
-    {1, 36, 0, offsetof(struct derrno_dqlite_wordings_, s30), 21, 5, 15},
-    {3, 16, 0, offsetof(struct derrno_dqlite_wordings_, s31), 23, 23, 23},
-    {3, 17, 0, offsetof(struct derrno_dqlite_wordings_, s32), 33, 33, 33},
-    {3, 18, 0, offsetof(struct derrno_dqlite_wordings_, s33), 23, 23, 23},
-    {4, 1, 0, offsetof(struct derrno_dqlite_wordings_, s34), 5, 5, 5},
-    {5, 19, 0, offsetof(struct derrno_dqlite_wordings_, s35), 45, 45, 45},
-    {5, 18, 0, offsetof(struct derrno_dqlite_wordings_, s36), 46, 46, 46},
-    {5, 17, 0, offsetof(struct derrno_dqlite_wordings_, s37), 22, 22, 22},
-    {5, 16, 0, offsetof(struct derrno_dqlite_wordings_, s38), 18, 18, 18},
-    {7, 17, 0, offsetof(struct derrno_dqlite_wordings_, s11), 22, 22, 22},
-    {7, 16, 0, offsetof(struct derrno_dqlite_wordings_, s39), 24, 24, 24},
-    {10, 16, 0, offsetof(struct derrno_dqlite_wordings_, s40), 18, 18, 18},
-    {10, 17, 0, offsetof(struct derrno_dqlite_wordings_, s11), 22, 22, 22},
-    {12, 1, 0, offsetof(struct derrno_dqlite_wordings_, s41), 18, 18, 18},
-    {12, 16, 0, offsetof(struct derrno_dqlite_wordings_, s42), 30, 30, 30},
-    {15, 1, 0, offsetof(struct derrno_dqlite_wordings_, s43), 18, 18, 18},
-    {23, 1, 0, offsetof(struct derrno_dqlite_wordings_, s44), 14, 14, 14},
-    {25, 1, 0, offsetof(struct derrno_dqlite_wordings_, s2), 15, 15, 15},
-    {100, 1, 0, offsetof(struct derrno_dqlite_wordings_, s45), 21, 21, 21},
-    {100, 16, 0, offsetof(struct derrno_dqlite_wordings_, s24), 48, 48, 48},
-    {517, 1, 0, offsetof(struct derrno_dqlite_wordings_, s38), 18, 18, 18},
-    {778, 1, 0, offsetof(struct derrno_dqlite_wordings_, s46), 14, 14, 14},
-    {1005, 18, 0, offsetof(struct derrno_dqlite_wordings_, s6), 27, 27, 27},
-    {1005, 17, 0, offsetof(struct derrno_dqlite_wordings_, s47), 25, 25, 25},
-    {1005, 19, 0, offsetof(struct derrno_dqlite_wordings_, s48), 27, 27, 27},
-    {1005, 16, 0, offsetof(struct derrno_dqlite_wordings_, s2), 15, 15, 15},
-    {8202, 2, 0, offsetof(struct derrno_dqlite_wordings_, s49), 10, 10, 10},
+    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s2), 35, 34, 0},
+    {1, 18, 0, offsetof(struct derrno_dqlite_wordings_, s3), 15, 15, 15},
+    {1, 20, 0, offsetof(struct derrno_dqlite_wordings_, s4), 26, 26, 26},
+    {1, 36, 0, offsetof(struct derrno_dqlite_wordings_, s5), 22, 6, 15},
+    {1, 16, 0, offsetof(struct derrno_dqlite_wordings_, s6), 23, 23, 23},
+    {1, 17, 0, offsetof(struct derrno_dqlite_wordings_, s7), 27, 27, 27},
+    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s8), 21, 20, 0},
+    {1, 36, 0, offsetof(struct derrno_dqlite_wordings_, s9), 24, 8, 15},
+    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s10), 24, 23, 0},
+    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s11), 13, 6, 0},
+    {1, 36, 12, offsetof(struct derrno_dqlite_wordings_, s12), 22, 6, 15},
+    {1, 38, 0, offsetof(struct derrno_dqlite_wordings_, s13), 22, 22, 22},
+    {1, 28, 0, offsetof(struct derrno_dqlite_wordings_, s14), 13, 13, 13},
+    {1, 30, 0, offsetof(struct derrno_dqlite_wordings_, s15), 40, 40, 40},
+    {1, 30, 0, offsetof(struct derrno_dqlite_wordings_, s16), 42, 42, 42},
+    {1, 29, 0, offsetof(struct derrno_dqlite_wordings_, s17), 47, 47, 47},
+    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s18), 39, 38, 0},
+    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s19), 16, 16, 16},
+    {1, 26, 0, offsetof(struct derrno_dqlite_wordings_, s20), 18, 18, 18},
+    {1, 33, 0, offsetof(struct derrno_dqlite_wordings_, s21), 13, 13, 13},
+    {1, 32, 0, offsetof(struct derrno_dqlite_wordings_, s22), 22, 6, 15},
+    {1, 37, 0, offsetof(struct derrno_dqlite_wordings_, s23), 27, 18, 0},
+    {1, 34, 0, offsetof(struct derrno_dqlite_wordings_, s24), 12, 8, 0},
+    {1, 39, 25, offsetof(struct derrno_dqlite_wordings_, s25), 16, 15, 0},
+    {1, 31, 25, offsetof(struct derrno_dqlite_wordings_, s26), 16, 15, 0},
+    {1, 34, 27, offsetof(struct derrno_dqlite_wordings_, s27), 21, 20, 0},
+    {1, 34, 27, offsetof(struct derrno_dqlite_wordings_, s28), 21, 20, 0},
+    {1, 39, 25, offsetof(struct derrno_dqlite_wordings_, s29), 18, 17, 0},
+    {1, 39, 25, offsetof(struct derrno_dqlite_wordings_, s30), 15, 14, 0},
+    {1, 19, 0, offsetof(struct derrno_dqlite_wordings_, s31), 48, 48, 48},
+    {1, 22, 0, offsetof(struct derrno_dqlite_wordings_, s32), 24, 24, 24},
+    {1, 24, 0, offsetof(struct derrno_dqlite_wordings_, s33), 24, 24, 24},
+    {1, 21, 0, offsetof(struct derrno_dqlite_wordings_, s34), 22, 22, 22},
+    {1, 23, 0, offsetof(struct derrno_dqlite_wordings_, s35), 29, 29, 29},
+    {1, 27, 0, offsetof(struct derrno_dqlite_wordings_, s36), 23, 23, 23},
+    {1, 36, 0, offsetof(struct derrno_dqlite_wordings_, s37), 21, 5, 15},
+    {3, 16, 0, offsetof(struct derrno_dqlite_wordings_, s38), 23, 23, 23},
+    {3, 17, 0, offsetof(struct derrno_dqlite_wordings_, s39), 33, 33, 33},
+    {3, 18, 0, offsetof(struct derrno_dqlite_wordings_, s40), 23, 23, 23},
+    {4, 1, 0, offsetof(struct derrno_dqlite_wordings_, s41), 5, 5, 5},
+    {5, 19, 0, offsetof(struct derrno_dqlite_wordings_, s42), 45, 45, 45},
+    {5, 18, 0, offsetof(struct derrno_dqlite_wordings_, s43), 46, 46, 46},
+    {5, 17, 0, offsetof(struct derrno_dqlite_wordings_, s44), 22, 22, 22},
+    {5, 16, 0, offsetof(struct derrno_dqlite_wordings_, s45), 18, 18, 18},
+    {7, 17, 0, offsetof(struct derrno_dqlite_wordings_, s13), 22, 22, 22},
+    {7, 16, 0, offsetof(struct derrno_dqlite_wordings_, s46), 24, 24, 24},
+    {9, 1, 0, offsetof(struct derrno_dqlite_wordings_, s47), 11, 11, 11},
+    {10, 16, 0, offsetof(struct derrno_dqlite_wordings_, s48), 18, 18, 18},
+    {10, 17, 0, offsetof(struct derrno_dqlite_wordings_, s13), 22, 22, 22},
+    {12, 1, 0, offsetof(struct derrno_dqlite_wordings_, s49), 18, 18, 18},
+    {12, 16, 0, offsetof(struct derrno_dqlite_wordings_, s50), 30, 30, 30},
+    {15, 1, 0, offsetof(struct derrno_dqlite_wordings_, s51), 18, 18, 18},
+    {23, 1, 0, offsetof(struct derrno_dqlite_wordings_, s52), 14, 14, 14},
+    {25, 1, 0, offsetof(struct derrno_dqlite_wordings_, s3), 15, 15, 15},
+    {100, 1, 0, offsetof(struct derrno_dqlite_wordings_, s53), 21, 21, 21},
+    {100, 16, 0, offsetof(struct derrno_dqlite_wordings_, s31), 48, 48, 48},
+    {517, 1, 0, offsetof(struct derrno_dqlite_wordings_, s45), 18, 18, 18},
+    {778, 1, 0, offsetof(struct derrno_dqlite_wordings_, s54), 14, 14, 14},
+    {1002, 0, 0, offsetof(struct derrno_dqlite_wordings_, s55), 24, 24, 24},
+    {1005, 0, 0, offsetof(struct derrno_dqlite_wordings_, s13), 22, 22, 22},
+    {1005, 16, 0, offsetof(struct derrno_dqlite_wordings_, s3), 15, 15, 15},
+    {1005, 19, 0, offsetof(struct derrno_dqlite_wordings_, s56), 27, 27, 27},
+    {1005, 17, 0, offsetof(struct derrno_dqlite_wordings_, s57), 25, 25, 25},
+    {1005, 18, 0, offsetof(struct derrno_dqlite_wordings_, s7), 27, 27, 27},
+    {1005, 0, 0, offsetof(struct derrno_dqlite_wordings_, s58), 12, 12, 12},
+    {8202, 2, 0, offsetof(struct derrno_dqlite_wordings_, s59), 10, 10, 10},
 };
 
 static const struct derrno_edge_ derrno_dqlite_edges_[] = {
-    {0, 0, 1, DERRNO_LEAF_}, {1, 0, 0, 3}, {99, 2, 2, DERRNO_LEAF_}, {100, 2, 0, 0}, {98, 4, 3, DERRNO_LEAF_},
-    {108, 4, 4, DERRNO_LEAF_}, {101, 2, 0, 0}, {105, 7, 5, DERRNO_LEAF_}, {110, 7, 6, DERRNO_LEAF_}, {117, 7, 0, 13},
-    {115, 10, 7, DERRNO_LEAF_}, {116, 10, 8, DERRNO_LEAF_}, {103, 2, 9, DERRNO_LEAF_}, {108, 2, 11, DERRNO_LEAF_},
-    {109, 2, 12, DERRNO_LEAF_}, {110, 2, 0, 7}, {32, 16, 13, DERRNO_LEAF_}, {99, 16, 14, DERRNO_LEAF_},
-    {114, 16, 15, DERRNO_LEAF_}, {115, 16, 16, DERRNO_LEAF_}, {111, 2, 0, 0}, {105, 21, 17, DERRNO_LEAF_},
-    {114, 21, 18, DERRNO_LEAF_}, {114, 2, 0, 0}, {98, 24, 19, DERRNO_LEAF_}, {110, 24, 20, DERRNO_LEAF_},
-    {116, 24, 21, DERRNO_LEAF_}, {115, 2, 0, 0}, {110, 28, 22, 8}, {116, 29, 23, 15}, {109, 30, 24, DERRNO_LEAF_},
-    {114, 28, 25, DERRNO_LEAF_}, {118, 2, 0, 10}, {97, 33, 26, DERRNO_LEAF_}, {101, 33, 27, DERRNO_LEAF_},
-    {105, 33, 28, DERRNO_LEAF_}, {114, 33, 29, DERRNO_LEAF_}, {115, 33, 30, DERRNO_LEAF_}, {119, 2, 31, DERRNO_LEAF_},
-    {3, 0, 0, 15}, {101, 40, 32, DERRNO_LEAF_}, {109, 40, 33, DERRNO_LEAF_}, {119, 40, 34, DERRNO_LEAF_},
-    {4, 0, 35, DERRNO_LEAF_}, {5, 0, 0, 2}, {99, 45, 36, DERRNO_LEAF_}, {100, 45, 37, DERRNO_LEAF_},
-    {101, 45, 38, DERRNO_LEAF_}, {116, 45, 39, DERRNO_LEAF_}, {7, 0, 0, 0}, {110, 50, 40, DERRNO_LEAF_},
-    {115, 50, 41, DERRNO_LEAF_}, {10, 0, 0, 0}, {108, 53, 42, DERRNO_LEAF_}, {110, 53, 43, DERRNO_LEAF_}, {12, 0, 0, 3},
-    {100, 56, 44, DERRNO_LEAF_}, {115, 56, 45, DERRNO_LEAF_}, {15, 0, 46, DERRNO_LEAF_}, {23, 0, 47, DERRNO_LEAF_},
-    {25, 0, 48, DERRNO_LEAF_}, {100, 0, 0, 0}, {97, 62, 49, DERRNO_LEAF_}, {114, 62, 50, DERRNO_LEAF_},
-    {517, 0, 51, DERRNO_LEAF_}, {778, 0, 52, DERRNO_LEAF_}, {1005, 0, 0, 14}, {99, 67, 53, DERRNO_LEAF_},
-    {101, 67, 54, DERRNO_LEAF_}, {108, 67, 55, DERRNO_LEAF_}, {115, 67, 56, DERRNO_LEAF_}, {8202, 0, 57, DERRNO_LEAF_},
+    {0, 0, 1, DERRNO_LEAF_}, {1, 0, 0, 3}, {99, 2, 0, 0}, {110, 3, 2, DERRNO_LEAF_}, {111, 3, 3, DERRNO_LEAF_},
+    {100, 2, 0, 0}, {98, 6, 4, DERRNO_LEAF_}, {108, 6, 5, DERRNO_LEAF_}, {101, 2, 0, 0}, {105, 9, 6, DERRNO_LEAF_},
+    {110, 9, 7, DERRNO_LEAF_}, {117, 9, 0, 13}, {115, 12, 8, DERRNO_LEAF_}, {116, 12, 9, DERRNO_LEAF_},
+    {103, 2, 10, DERRNO_LEAF_}, {105, 2, 11, DERRNO_LEAF_}, {108, 2, 13, DERRNO_LEAF_}, {109, 2, 14, DERRNO_LEAF_},
+    {110, 2, 0, 7}, {32, 19, 15, DERRNO_LEAF_}, {99, 19, 16, DERRNO_LEAF_}, {114, 19, 17, DERRNO_LEAF_},
+    {115, 19, 18, DERRNO_LEAF_}, {117, 19, 19, DERRNO_LEAF_}, {111, 2, 0, 0}, {105, 25, 20, DERRNO_LEAF_},
+    {114, 25, 21, DERRNO_LEAF_}, {114, 2, 0, 0}, {98, 28, 22, DERRNO_LEAF_}, {110, 28, 23, DERRNO_LEAF_},
+    {116, 28, 24, DERRNO_LEAF_}, {115, 2, 0, 0}, {110, 32, 25, 8}, {105, 33, 26, DERRNO_LEAF_}, {116, 33, 25, 9},
+    {97, 35, 27, 15}, {109, 36, 28, DERRNO_LEAF_}, {116, 36, 29, DERRNO_LEAF_}, {114, 35, 30, DERRNO_LEAF_},
+    {118, 33, 31, DERRNO_LEAF_}, {114, 32, 32, DERRNO_LEAF_}, {118, 2, 0, 10}, {97, 42, 33, DERRNO_LEAF_},
+    {101, 42, 34, DERRNO_LEAF_}, {105, 42, 35, DERRNO_LEAF_}, {114, 42, 36, DERRNO_LEAF_}, {115, 42, 37, DERRNO_LEAF_},
+    {119, 2, 38, DERRNO_LEAF_}, {3, 0, 0, 15}, {101, 49, 39, DERRNO_LEAF_}, {109, 49, 40, DERRNO_LEAF_},
+    {119, 49, 41, DERRNO_LEAF_}, {4, 0, 42, DERRNO_LEAF_}, {5, 0, 0, 2}, {99, 54, 43, DERRNO_LEAF_},
+    {100, 54, 44, DERRNO_LEAF_}, {101, 54, 45, DERRNO_LEAF_}, {116, 54, 46, DERRNO_LEAF_}, {7, 0, 0, 0},
+    {110, 59, 47, DERRNO_LEAF_}, {115, 59, 48, DERRNO_LEAF_}, {9, 0, 49, DERRNO_LEAF_}, {10, 0, 0, 0},
+    {108, 63, 50, DERRNO_LEAF_}, {110, 63, 51, DERRNO_LEAF_}, {12, 0, 0, 3}, {100, 66, 52, DERRNO_LEAF_},
+    {115, 66, 53, DERRNO_LEAF_}, {15, 0, 54, DERRNO_LEAF_}, {23, 0, 55, DERRNO_LEAF_}, {25, 0, 56, DERRNO_LEAF_},
+    {100, 0, 0, 0}, {97, 72, 57, DERRNO_LEAF_}, {114, 72, 58, DERRNO_LEAF_}, {517, 0, 59, DERRNO_LEAF_},
+    {778, 0, 60, DERRNO_LEAF_}, {1002, 0, 61, DERRNO_LEAF_}, {1005, 0, 0, 2}, {32, 78, 62, DERRNO_LEAF_},
+    {110, 78, 63, DERRNO_LEAF_}, {114, 78, 0, 13}, {99, 81, 64, DERRNO_LEAF_}, {114, 81, 65, DERRNO_LEAF_},
+    {115, 81, 66, DERRNO_LEAF_}, {116, 78, 67, DERRNO_LEAF_}, {8202, 0, 68, DERRNO_LEAF_},
 };
 static const uint8_t derrno_dqlite_edge_shifts_[] = {
-    5, 18, 8, 92, 55, 109, 32, 0, 17, 0, 22, 41, 119, 47, 121, 125, 60, 0, 101, 104, 72, 92, 120, 58, 0, 19, 118, 100,
-    69, 87, 63, 12,
+    6, 97, 113, 108, 127, 107, 110, 108, 28, 120, 57, 59, 97, 5, 55, 115, 108, 38, 19, 101, 118, 18, 63, 111, 99, 92,
+    100, 50, 0, 14, 110, 104,
 };
 static const uint8_t derrno_dqlite_edge_slots_[] = {
-    22, 33, 6, 64, 68, 0, 67, 42, 12, 39, 59, 55, 11, 71, 41, 1, 34, 60, 40, 58, 24, 30, 8, 4, 20, 37, 43, 62, 70, 16,
-    25, 9, 45, 28, 5, 10, 46, 31, 57, 29, 23, 2, 18, 50, 66, 7, 36, 52, 38, 53, 0, 15, 0, 0, 0, 49, 0, 0, 3, 54, 44, 27,
-    0, 0, 0, 0, 0, 0, 0, 0, 69, 0, 0, 26, 21, 48, 0, 35, 0, 56, 0, 0, 0, 0, 61, 17, 0, 0, 47, 0, 32, 14, 0, 63, 0, 51,
-    0, 19, 13, 0, 0, 65, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+    70, 33, 42, 55, 77, 18, 0, 48, 19, 15, 56, 17, 5, 38, 66, 49, 16, 29, 11, 50, 71, 59, 27, 31, 64, 60, 52, 26, 46,
+    79, 7, 13, 75, 72, 41, 53, 51, 44, 54, 61, 35, 28, 32, 36, 76, 1, 63, 22, 45, 9, 21, 40, 23, 82, 0, 25, 0, 10, 58,
+    0, 20, 69, 4, 0, 2, 81, 62, 24, 6, 43, 57, 14, 74, 65, 80, 0, 0, 0, 39, 83, 0, 3, 0, 78, 0, 68, 0, 12, 30, 0, 0, 0,
+    0, 47, 73, 8, 0, 0, 0, 0, 0, 85, 0, 84, 67, 0, 0, 37, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 34, 0, 0, 0, 0, 0, 0, 0,
 };
 
 static inline const struct derrno_edge_ *derrno_dqlite_edge_(derrno_link_ parent, int32_t key) {
-    const uint32_t hash = derrno_hash_(key, parent, 0x9e3779b9u);
+    const uint32_t hash = derrno_hash_(key, parent, 0x604a5ce3u);
     const uint32_t slot = (hash + derrno_dqlite_edge_shifts_[hash >> 27]) & 127u;
     const struct derrno_edge_ *edge =
         &derrno_dqlite_edges_[DERRNO_ENTRY_(derrno_dqlite_edge_slots_, slot)];
@@ -824,7 +852,7 @@ static const struct derrno_rule_ *derrno_dqlite_search_(int32_t number, struct d
 }
 
 static inline bool derrno_dqlite_refine_(struct derrno_status *status, struct derrno_text_ text) {
-    static const uint32_t worded[8] = {0x28094bb, 0x0, 0x0, 0x10, 0x0, 0x0, 0x0, 0x2000};
+    static const uint32_t worded[8] = {0x28096bb, 0x0, 0x0, 0x10, 0x0, 0x0, 0x0, 0x2400};
     return DERRNO_HAS_LOW_BYTE_(worded, status->native) &&
            derrno_apply_(derrno_dqlite_search_(status->native, text), status);
 }
@@ -832,56 +860,151 @@ static inline bool derrno_dqlite_refine_(struct derrno_status *status, struct de
 // =================================================================================================
 // Text rules of sqlite.
 static const struct derrno_sqlite_wordings_ {
-    char s0[23]; char s1[22]; char s2[14]; char s3[23]; char s4[25]; char s5[40]; char s6[17]; char s7[41]; char s8[43];
-    char s9[48]; char s10[17]; char s11[19]; char s12[23];
+    char s0[36]; char s1[23]; char s2[22]; char s3[25]; char s4[14]; char s5[23]; char s6[41]; char s7[43]; char s8[48];
+    char s9[40]; char s10[17]; char s11[23]; char s12[17]; char s13[19]; char s14[16]; char s15[17]; char s16[30];
+    char s17[19]; char s18[25]; char s19[22]; char s20[14]; char s21[38]; char s22[19]; char s23[29]; char s24[26];
+    char s25[13]; char s26[14]; char s27[37]; char s28[15]; char s29[33]; char s30[28]; char s31[18]; char s32[25];
+    char s33[29]; char s34[17]; char s35[28]; char s36[23]; char s37[27]; char s38[30]; char s39[25]; char s40[28];
+    char s41[15]; char s42[18]; char s43[26]; char s44[18]; char s45[34]; char s46[26]; char s47[16]; char s48[21];
+    char s49[26]; char s50[23];
 } derrno_sqlite_wordings_ = {
-    .s0 = "near \"\001\": syntax error", // 1@4
-    .s1 = "unrecognized token: \001", // 1@4
-    .s2 = "table \001 has \001", // 1@4
-    .s3 = "table \001 already exists", // 1@4
-    .s4 = "ambiguous column name: \001", // 1@4
-    .s5 = "wrong number of arguments to function \001", // 1@4
-    .s6 = "incomplete input", // 1@4
-    .s7 = "cannot commit - no transaction is active", // 1@4
-    .s8 = "cannot rollback - no transaction is active", // 1@4
-    .s9 = "cannot start a transaction within a transaction", // 1@4
-    .s10 = "no such table: \001", // 1@4
-    .s11 = "no such table: \001.\001", // 1@5
-    .s12 = "index \001 already exists", // 1@4
+    .s0 = "ON CONFLICT clause does not match \001", // 1@4
+    .s1 = "index \001 already exists", // 1@4
+    .s2 = "unrecognized token: \001", // 1@4
+    .s3 = "ambiguous column name: \001", // 1@4
+    .s4 = "table \001 has \001", // 1@4
+    .s5 = "table \001 already exists", // 1@4
+    .s6 = "cannot commit - no transaction is active", // 1@4
+    .s7 = "cannot rollback - no transaction is active", // 1@4
+    .s8 = "cannot start a transaction within a transaction", // 1@4
+    .s9 = "wrong number of arguments to function \001", // 1@4
+    .s10 = "incomplete input", // 1@4
+    .s11 = "near \"\001\": syntax error", // 1@4
+    .s12 = "no such table: \001", // 1@4
+    .s13 = "no such table: \001.\001", // 1@5
+    .s14 = "no such view: \001", // 1@4
+    .s15 = "no such index: \001", // 1@4
+    .s16 = "no such collation sequence: \001", // 1@4
+    .s17 = "no such trigger: \001", // 1@4
+    .s18 = "access permission denied", // 3
+    .s19 = "abort due to ROLLBACK", // 4
+    .s20 = "query aborted", // 4
+    .s21 = "cannot \001 - SQL statements in progress", // 5
+    .s22 = "database is locked", // 5
+    .s23 = "database schema is locked: \001", // 6
+    .s24 = "database table is locked\001", // 6
+    .s25 = "not an error", // 7
+    .s26 = "out of memory", // 7
+    .s27 = "attempt to write a readonly database", // 8
+    .s28 = "disk I/O error", // 10
+    .s29 = "database disk image is malformed", // 11
+    .s30 = "malformed database schema \001", // 11
+    .s31 = "unknown operation", // 12
+    .s32 = "database or disk is full", // 13
+    .s33 = "unable to open database file", // 14
+    .s34 = "locking protocol", // 15
+    .s35 = "database schema has changed", // 17
+    .s36 = "string or blob too big", // 18
+    .s37 = "rtree constraint failed: \001", // 19
+    .s38 = "FOREIGN KEY constraint failed", // 19
+    .s39 = "CHECK constraint failed\001", // 19
+    .s40 = "NOT NULL constraint failed\001", // 19
+    .s41 = "cannot store \001", // 19
+    .s42 = "constraint failed", // 19
+    .s43 = "UNIQUE constraint failed\001", // 19
+    .s44 = "datatype mismatch", // 20
+    .s45 = "bad parameter or other API misuse", // 21
+    .s46 = "access to \001 is prohibited", // 23
+    .s47 = "not authorized\001", // 23
+    .s48 = "authorization denied", // 23
+    .s49 = "column index out of range", // 25
+    .s50 = "file is not a database", // 26
 };
 
 static const struct derrno_rule_ derrno_sqlite_rules_[] = {
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s0), 22, 6, 15},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s1), 21, 20, 0},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s2), 13, 6, 0},
-    {1, 4, 3, offsetof(struct derrno_sqlite_wordings_, s3), 22, 6, 15},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s4), 24, 23, 0},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s5), 39, 38, 0},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s6), 16, 16, 16},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s7), 40, 40, 40},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s8), 42, 42, 42},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s9), 47, 47, 47},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s10), 16, 15, 0},
-    {1, 5, 11, offsetof(struct derrno_sqlite_wordings_, s11), 18, 15, 0},
-    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s12), 22, 6, 15},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s0), 35, 34, 0},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s1), 22, 6, 15},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s2), 21, 20, 0},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s3), 24, 23, 0},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s4), 13, 6, 0},
+    {1, 4, 5, offsetof(struct derrno_sqlite_wordings_, s5), 22, 6, 15},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s6), 40, 40, 40},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s7), 42, 42, 42},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s8), 47, 47, 47},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s9), 39, 38, 0},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s10), 16, 16, 16},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s11), 22, 6, 15},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s12), 16, 15, 0},
+    {1, 5, 13, offsetof(struct derrno_sqlite_wordings_, s13), 18, 15, 0},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s14), 15, 14, 0},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s15), 16, 15, 0},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s16), 29, 28, 0},
+    {1, 4, 0, offsetof(struct derrno_sqlite_wordings_, s17), 18, 17, 0},
+    {3, 0, 0, offsetof(struct derrno_sqlite_wordings_, s18), 24, 24, 24},
+    {4, 0, 0, offsetof(struct derrno_sqlite_wordings_, s19), 21, 21, 21},
+    {4, 0, 0, offsetof(struct derrno_sqlite_wordings_, s20), 13, 13, 13},
+    {5, 0, 0, offsetof(struct derrno_sqlite_wordings_, s21), 37, 7, 29},
+    {5, 0, 0, offsetof(struct derrno_sqlite_wordings_, s22), 18, 18, 18},
+    {6, 0, 0, offsetof(struct derrno_sqlite_wordings_, s23), 28, 27, 0},
+    {6, 0, 0, offsetof(struct derrno_sqlite_wordings_, s24), 25, 24, 0},
+    {7, 0, 0, offsetof(struct derrno_sqlite_wordings_, s25), 12, 12, 12},
+    {7, 0, 0, offsetof(struct derrno_sqlite_wordings_, s26), 13, 13, 13},
+    {8, 0, 0, offsetof(struct derrno_sqlite_wordings_, s27), 36, 36, 36},
+    {10, 0, 0, offsetof(struct derrno_sqlite_wordings_, s28), 14, 14, 14},
+    {10, 0, 0, offsetof(struct derrno_sqlite_wordings_, s25), 12, 12, 12},
+    {11, 0, 0, offsetof(struct derrno_sqlite_wordings_, s29), 32, 32, 32},
+    {11, 0, 0, offsetof(struct derrno_sqlite_wordings_, s30), 27, 26, 0},
+    {12, 0, 0, offsetof(struct derrno_sqlite_wordings_, s31), 17, 17, 17},
+    {13, 0, 0, offsetof(struct derrno_sqlite_wordings_, s32), 24, 24, 24},
+    {14, 0, 0, offsetof(struct derrno_sqlite_wordings_, s33), 28, 28, 28},
+    {15, 0, 0, offsetof(struct derrno_sqlite_wordings_, s34), 16, 16, 16},
+    {17, 0, 0, offsetof(struct derrno_sqlite_wordings_, s35), 27, 27, 27},
+    {18, 0, 0, offsetof(struct derrno_sqlite_wordings_, s36), 22, 22, 22},
+    {19, 0, 0, offsetof(struct derrno_sqlite_wordings_, s37), 26, 25, 0},
+    {19, 0, 0, offsetof(struct derrno_sqlite_wordings_, s38), 29, 29, 29},
+    {19, 0, 0, offsetof(struct derrno_sqlite_wordings_, s39), 24, 23, 0},
+    {19, 0, 0, offsetof(struct derrno_sqlite_wordings_, s40), 27, 26, 0},
+    {19, 0, 0, offsetof(struct derrno_sqlite_wordings_, s41), 14, 13, 0},
+    {19, 0, 0, offsetof(struct derrno_sqlite_wordings_, s42), 17, 17, 17},
+    {19, 0, 0, offsetof(struct derrno_sqlite_wordings_, s43), 25, 24, 0},
+    {20, 0, 0, offsetof(struct derrno_sqlite_wordings_, s44), 17, 17, 17},
+    {21, 0, 0, offsetof(struct derrno_sqlite_wordings_, s45), 33, 33, 33},
+    {23, 0, 0, offsetof(struct derrno_sqlite_wordings_, s46), 25, 10, 14},
+    {23, 0, 0, offsetof(struct derrno_sqlite_wordings_, s47), 15, 14, 0},
+    {23, 0, 0, offsetof(struct derrno_sqlite_wordings_, s48), 20, 20, 20},
+    {25, 0, 0, offsetof(struct derrno_sqlite_wordings_, s49), 25, 25, 25},
+    {26, 0, 0, offsetof(struct derrno_sqlite_wordings_, s50), 22, 22, 22},
 };
 
 static const struct derrno_edge_ derrno_sqlite_edges_[] = {
-    {1, 0, 0, 4}, {32, 1, 1, DERRNO_LEAF_}, {99, 1, 2, DERRNO_LEAF_}, {101, 1, 4, DERRNO_LEAF_}, {103, 1, 0, 0},
-    {97, 5, 5, DERRNO_LEAF_}, {119, 5, 6, DERRNO_LEAF_}, {109, 1, 7, DERRNO_LEAF_}, {111, 1, 0, 7},
-    {99, 9, 8, DERRNO_LEAF_}, {114, 9, 9, DERRNO_LEAF_}, {115, 9, 10, DERRNO_LEAF_}, {117, 1, 12, DERRNO_LEAF_},
-    {120, 1, 13, DERRNO_LEAF_},
+    {1, 0, 0, 3}, {99, 1, 1, DERRNO_LEAF_}, {101, 1, 0, 0}, {105, 3, 2, DERRNO_LEAF_}, {117, 3, 3, DERRNO_LEAF_},
+    {105, 1, 4, DERRNO_LEAF_}, {108, 1, 6, DERRNO_LEAF_}, {110, 1, 0, 7}, {99, 8, 7, DERRNO_LEAF_},
+    {114, 8, 8, DERRNO_LEAF_}, {115, 8, 9, DERRNO_LEAF_}, {117, 8, 10, DERRNO_LEAF_}, {111, 1, 11, DERRNO_LEAF_},
+    {114, 1, 12, DERRNO_LEAF_}, {115, 1, 0, 9}, {97, 15, 14, DERRNO_LEAF_}, {105, 15, 15, DERRNO_LEAF_},
+    {110, 15, 16, DERRNO_LEAF_}, {111, 15, 17, DERRNO_LEAF_}, {114, 15, 18, DERRNO_LEAF_}, {3, 0, 19, DERRNO_LEAF_},
+    {4, 0, 0, 0}, {97, 22, 20, DERRNO_LEAF_}, {113, 22, 21, DERRNO_LEAF_}, {5, 0, 0, 0}, {99, 25, 22, DERRNO_LEAF_},
+    {100, 25, 23, DERRNO_LEAF_}, {6, 0, 0, 9}, {115, 28, 24, DERRNO_LEAF_}, {116, 28, 25, DERRNO_LEAF_}, {7, 0, 0, 0},
+    {110, 31, 26, DERRNO_LEAF_}, {111, 31, 27, DERRNO_LEAF_}, {8, 0, 28, DERRNO_LEAF_}, {10, 0, 0, 0},
+    {100, 35, 29, DERRNO_LEAF_}, {110, 35, 30, DERRNO_LEAF_}, {11, 0, 0, 0}, {100, 38, 31, DERRNO_LEAF_},
+    {109, 38, 32, DERRNO_LEAF_}, {12, 0, 33, DERRNO_LEAF_}, {13, 0, 34, DERRNO_LEAF_}, {14, 0, 35, DERRNO_LEAF_},
+    {15, 0, 36, DERRNO_LEAF_}, {17, 0, 37, DERRNO_LEAF_}, {18, 0, 38, DERRNO_LEAF_}, {19, 0, 0, 4},
+    {101, 47, 39, DERRNO_LEAF_}, {105, 47, 40, DERRNO_LEAF_}, {107, 47, 41, DERRNO_LEAF_}, {110, 47, 42, DERRNO_LEAF_},
+    {111, 47, 43, DERRNO_LEAF_}, {116, 47, 44, DERRNO_LEAF_}, {117, 47, 45, DERRNO_LEAF_}, {20, 0, 46, DERRNO_LEAF_},
+    {21, 0, 47, DERRNO_LEAF_}, {23, 0, 0, 1}, {99, 57, 48, DERRNO_LEAF_}, {111, 57, 49, DERRNO_LEAF_},
+    {117, 57, 50, DERRNO_LEAF_}, {25, 0, 51, DERRNO_LEAF_}, {26, 0, 52, DERRNO_LEAF_},
 };
 static const uint8_t derrno_sqlite_edge_shifts_[] = {
-    10, 1, 13, 10,
+    5, 59, 54, 47, 56, 44, 61, 7, 22, 1, 11, 1, 59, 24, 13, 25,
 };
 static const uint8_t derrno_sqlite_edge_slots_[] = {
-    0, 11, 4, 10, 5, 13, 0, 3, 7, 9, 0, 6, 2, 8, 1, 12,
+    4, 28, 13, 39, 56, 29, 52, 17, 30, 33, 11, 8, 5, 15, 40, 7, 21, 18, 53, 34, 14, 55, 27, 16, 37, 26, 38, 44, 50, 23,
+    46, 61, 42, 54, 58, 12, 0, 19, 3, 51, 59, 6, 43, 57, 0, 45, 35, 25, 60, 9, 2, 31, 36, 20, 22, 47, 41, 48, 1, 0, 10,
+    32, 24, 49,
 };
 
 static inline const struct derrno_edge_ *derrno_sqlite_edge_(derrno_link_ parent, int32_t key) {
-    const uint32_t hash = derrno_hash_(key, parent, 0xd94363fdu);
-    const uint32_t slot = (hash + derrno_sqlite_edge_shifts_[hash >> 30]) & 15u;
+    const uint32_t hash = derrno_hash_(key, parent, 0x45ffdfa9u);
+    const uint32_t slot = (hash + derrno_sqlite_edge_shifts_[hash >> 28]) & 63u;
     const struct derrno_edge_ *edge =
         &derrno_sqlite_edges_[DERRNO_ENTRY_(derrno_sqlite_edge_slots_, slot)];
     return edge->key == key && edge->parent == parent ? edge : NULL;
@@ -895,7 +1018,7 @@ static const struct derrno_rule_ *derrno_sqlite_search_(int32_t number, struct d
 }
 
 static inline bool derrno_sqlite_refine_(struct derrno_status *status, struct derrno_text_ text) {
-    static const uint32_t worded[8] = {0x2, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0};
+    static const uint32_t worded[8] = {0x6befdfa, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0, 0x0};
     return DERRNO_HAS_LOW_BYTE_(worded, status->native) &&
            derrno_apply_(derrno_sqlite_search_(status->native, text), status);
 }
@@ -1008,6 +1131,8 @@ struct derrno_status derrno_with_text(struct derrno_status status, const char *t
 
 enum {
     DERRNO_DQLITE_FIRST_OWN_NUMBER_ = 1001, // dqlite numbers its own FAILURE codes from here
+    DERRNO_DQLITE_MAX_COLUMNS_ = 2000,      // the default of SQLITE_MAX_COLUMN
+    DERRNO_DQLITE_PRIMARY_MASK_ = 0xff,     // the primary code in an extended code of SQLite
     DERRNO_DQLITE_RECEIVED_FAILURE_ = 1 // what the C client returns after a FAILURE response
 };
 
@@ -1038,23 +1163,20 @@ static struct derrno_status derrno_dqlite_failure_(int32_t number, const char *m
     if (derrno_dqlite_refine_(&own, DERRNO_STRING_(message))) return own;
     // The caller clears the number before each request, so 0 is a response only with a known text.
     if (number == 0) return derrno_no_response();
-    // SQLite's extended codes in this range are all errors.
-    if (number >= DERRNO_DQLITE_FIRST_OWN_NUMBER_)
-        return derrno_dqlite_find_(number, 0) >= 0 ? own : sqlite;
     if (number == DERRNO_SQLITE_ERROR) {
         // A failed membership change is reported as a generic error with raft's message.
         struct derrno_status raft = DERRNO_CODE_(DERRNO_DOMAIN_RAFT, number);
         return derrno_raft_refine_(&raft, DERRNO_STRING_(message)) ? raft : sqlite;
     }
-    // If dqlite also uses the number, only a message that is not dqlite's shows that SQLite sent
-    // it.
-    const int32_t row = derrno_dqlite_find_(number, DERRNO_DQLITE_CONTEXT_WIRE.number);
-    const bool is_shared = row >= 0 && derrno_dqlite_rows_[row].context != 0;
-    const bool is_sqlite_error = !derrno_is_ok(derrno_sqlite_verdict_(number, 0));
-    if (is_shared &&
-        (!is_sqlite_error || derrno_dqlite_edge_(0, number) == NULL || *message == '\0'))
-        return derrno_with_context(own, DERRNO_DQLITE_CONTEXT_WIRE);
-    return is_sqlite_error ? sqlite : own; // a FAILURE is not a success, whatever its number
+    // A trigger chooses its own message, so no message can confirm that code.
+    if (number > DERRNO_DQLITE_MAX_COLUMNS_ || number == DERRNO_SQLITE_CONSTRAINT_TRIGGER)
+        return derrno_dqlite_find_(number, 0) >= 0 ? own : sqlite;
+    // After a failed query, the client reports the column count and the name of the first column.
+    struct derrno_status primary =
+        DERRNO_CODE_(DERRNO_DOMAIN_SQLITE, number & DERRNO_DQLITE_PRIMARY_MASK_);
+    if (derrno_sqlite_refine_(&primary, DERRNO_STRING_(message))) return sqlite;
+    own.native = DERRNO_SQLITE_ERROR;
+    return derrno_with_context(own, DERRNO_DQLITE_CONTEXT_COLUMN_COUNT);
 }
 
 struct derrno_status(derrno_from_dqlite_client)(int rv, uint64_t failure_code,
@@ -1198,7 +1320,7 @@ static const struct derrno_dqlite_names_ {
     .s0 = "DQLITE_OK", // 0
     .s1 = "SQLITE_OK", // 0@1
     .s2 = "DQLITE_ERROR", // 1
-    .s3 = "SQLITE_ERROR", // 1@16
+    .s3 = "SQLITE_ERROR", // 1@3
     .s4 = "DQLITE_MISUSE", // 2
     .s5 = "DQLITE_NOMEM", // 3
     .s6 = "SQLITE_ABORT", // 4@1
@@ -1234,7 +1356,8 @@ static const char *derrno_dqlite_name_(int32_t native, uint8_t context) {
         offsetof(struct derrno_dqlite_names_, s1), offsetof(struct derrno_dqlite_names_, s2),
         offsetof(struct derrno_dqlite_names_, s3), offsetof(struct derrno_dqlite_names_, s3),
         offsetof(struct derrno_dqlite_names_, s3), offsetof(struct derrno_dqlite_names_, s3),
-        offsetof(struct derrno_dqlite_names_, s2), offsetof(struct derrno_dqlite_names_, s3),
+        offsetof(struct derrno_dqlite_names_, s3), offsetof(struct derrno_dqlite_names_, s2),
+        offsetof(struct derrno_dqlite_names_, s3), offsetof(struct derrno_dqlite_names_, s3),
         offsetof(struct derrno_dqlite_names_, s3), offsetof(struct derrno_dqlite_names_, s3),
         offsetof(struct derrno_dqlite_names_, s3), offsetof(struct derrno_dqlite_names_, s3),
         offsetof(struct derrno_dqlite_names_, s3), offsetof(struct derrno_dqlite_names_, s3),

@@ -40,53 +40,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_bae6e985e7ca
+#if defined DERRNO_H && !defined DERRNO_COPY_e0cbacfe6ae3
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_bae6e985e7ca
+#define DERRNO_COPY_e0cbacfe6ae3
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_bae6e985e7ca
-#define derrno_sqlite_classify derrno_sqlite_classify_bae6e985e7ca
-#define derrno_raft_classify derrno_raft_classify_bae6e985e7ca
-#define derrno_with_text derrno_with_text_bae6e985e7ca
-#define derrno_from_dqlite_node derrno_from_dqlite_node_bae6e985e7ca
-#define derrno_from_dqlite_client derrno_from_dqlite_client_bae6e985e7ca
-#define derrno_ok derrno_ok_bae6e985e7ca
-#define derrno_no_response derrno_no_response_bae6e985e7ca
-#define derrno_classify derrno_classify_bae6e985e7ca
-#define derrno_lost_includes derrno_lost_includes_bae6e985e7ca
-#define derrno_may_retry derrno_may_retry_bae6e985e7ca
-#define derrno_domain derrno_domain_bae6e985e7ca
-#define derrno_is derrno_is_bae6e985e7ca
-#define derrno_version derrno_version_bae6e985e7ca
-#define derrno_domain_name derrno_domain_name_bae6e985e7ca
-#define derrno_kind_name derrno_kind_name_bae6e985e7ca
-#define derrno_advice_name derrno_advice_name_bae6e985e7ca
-#define derrno_effect_name derrno_effect_name_bae6e985e7ca
-#define derrno_severity_name derrno_severity_name_bae6e985e7ca
-#define derrno_origin_name derrno_origin_name_bae6e985e7ca
-#define derrno_lost_name derrno_lost_name_bae6e985e7ca
-#define derrno_name derrno_name_bae6e985e7ca
-#define derrno_format derrno_format_bae6e985e7ca
-#define derrno_doubt_message derrno_doubt_message_bae6e985e7ca
-#define derrno_request_init derrno_request_init_bae6e985e7ca
-#define derrno_request_outcome derrno_request_outcome_bae6e985e7ca
-#define derrno_request_doubt derrno_request_doubt_bae6e985e7ca
-#define derrno_request_stop_reason derrno_request_stop_reason_bae6e985e7ca
-#define derrno_request_attempts derrno_request_attempts_bae6e985e7ca
-#define derrno_request_lost derrno_request_lost_bae6e985e7ca
-#define derrno_request_lost_leader derrno_request_lost_leader_bae6e985e7ca
-#define derrno_request_missing_facts derrno_request_missing_facts_bae6e985e7ca
-#define derrno_request_poll derrno_request_poll_bae6e985e7ca
-#define derrno_request_report_success derrno_request_report_success_bae6e985e7ca
-#define derrno_request_report_failure derrno_request_report_failure_bae6e985e7ca
-#define derrno_request_report_verification derrno_request_report_verification_bae6e985e7ca
-#define derrno_request_report_misuse derrno_request_report_misuse_bae6e985e7ca
-#define derrno_request_cancel derrno_request_cancel_bae6e985e7ca
+#define derrno_dqlite_classify derrno_dqlite_classify_e0cbacfe6ae3
+#define derrno_sqlite_classify derrno_sqlite_classify_e0cbacfe6ae3
+#define derrno_raft_classify derrno_raft_classify_e0cbacfe6ae3
+#define derrno_with_text derrno_with_text_e0cbacfe6ae3
+#define derrno_from_dqlite_node derrno_from_dqlite_node_e0cbacfe6ae3
+#define derrno_from_dqlite_client derrno_from_dqlite_client_e0cbacfe6ae3
+#define derrno_ok derrno_ok_e0cbacfe6ae3
+#define derrno_no_response derrno_no_response_e0cbacfe6ae3
+#define derrno_classify derrno_classify_e0cbacfe6ae3
+#define derrno_lost_includes derrno_lost_includes_e0cbacfe6ae3
+#define derrno_may_retry derrno_may_retry_e0cbacfe6ae3
+#define derrno_domain derrno_domain_e0cbacfe6ae3
+#define derrno_is derrno_is_e0cbacfe6ae3
+#define derrno_version derrno_version_e0cbacfe6ae3
+#define derrno_domain_name derrno_domain_name_e0cbacfe6ae3
+#define derrno_kind_name derrno_kind_name_e0cbacfe6ae3
+#define derrno_advice_name derrno_advice_name_e0cbacfe6ae3
+#define derrno_effect_name derrno_effect_name_e0cbacfe6ae3
+#define derrno_severity_name derrno_severity_name_e0cbacfe6ae3
+#define derrno_origin_name derrno_origin_name_e0cbacfe6ae3
+#define derrno_lost_name derrno_lost_name_e0cbacfe6ae3
+#define derrno_name derrno_name_e0cbacfe6ae3
+#define derrno_format derrno_format_e0cbacfe6ae3
+#define derrno_doubt_message derrno_doubt_message_e0cbacfe6ae3
+#define derrno_request_init derrno_request_init_e0cbacfe6ae3
+#define derrno_request_outcome derrno_request_outcome_e0cbacfe6ae3
+#define derrno_request_doubt derrno_request_doubt_e0cbacfe6ae3
+#define derrno_request_stop_reason derrno_request_stop_reason_e0cbacfe6ae3
+#define derrno_request_attempts derrno_request_attempts_e0cbacfe6ae3
+#define derrno_request_lost derrno_request_lost_e0cbacfe6ae3
+#define derrno_request_lost_leader derrno_request_lost_leader_e0cbacfe6ae3
+#define derrno_request_missing_facts derrno_request_missing_facts_e0cbacfe6ae3
+#define derrno_request_poll derrno_request_poll_e0cbacfe6ae3
+#define derrno_request_report_success derrno_request_report_success_e0cbacfe6ae3
+#define derrno_request_report_failure derrno_request_report_failure_e0cbacfe6ae3
+#define derrno_request_report_verification derrno_request_report_verification_e0cbacfe6ae3
+#define derrno_request_report_misuse derrno_request_report_misuse_e0cbacfe6ae3
+#define derrno_request_cancel derrno_request_cancel_e0cbacfe6ae3
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -611,6 +611,8 @@ static inline derrno_verdict derrno_into_unlisted_(derrno_verdict v) {
 #define DERRNO_DQLITE_CONTEXT_WIRE DERRNO_CONTEXT_(DERRNO_DOMAIN_DQLITE, 1)
 // in a FAILURE from a server older than 1.6
 #define DERRNO_DQLITE_CONTEXT_LEGACY DERRNO_CONTEXT_(DERRNO_DOMAIN_DQLITE, 2)
+// in place of a number that may be a column count
+#define DERRNO_DQLITE_CONTEXT_COLUMN_COUNT DERRNO_CONTEXT_(DERRNO_DOMAIN_DQLITE, 3)
 
 // Contexts in the sqlite domain, for use with derrno_with_context().
 // in response to COMMIT
@@ -805,23 +807,41 @@ DERRNO_API_ derrno_verdict derrno_raft_classify(int32_t native);
 // breaks in the middle of a response, in which case the previous FAILURE's code and message are
 // left in place.
 //
+// After a failed query, the client reports the number of columns as the code, even if a write with
+// RETURNING was stored. A code from 2 to 2000 is therefore believed only with a message that
+// dqlite or SQLite sends with it. Otherwise the result is in doubt, and has the context
+// DERRNO_DQLITE_CONTEXT_COLUMN_COUNT.
+//
+// Limits:
+//
+// - A count is still misread if it is above 2000, if it is 1811, with which a trigger sends any
+//   message, or if the first column is named like one of the server's messages.
+// - A write with RETURNING is committed only when its last row has arrived, so pass the result of
+//   the call that sets `done`. dqlite 1.11.1 reports success for it, but does not store it.
+// - The status describes one statement. Add DERRNO_FACT_SEVERAL_STEPS for a text with several, and
+//   for OR FAIL, ON CONFLICT FAIL and RAISE(FAIL).
+// - Inside a transaction, roll back after any error. A virtual table that runs its own SQL can
+//   report a mistake such as "no such table" after the statement has changed rows.
+// - dqlite 1.18.2 can report "not leader" for a stored write if anything follows its semicolon.
+//
 // If `rv` is 1, `message` is NULL or a NUL-terminated string.
 DERRNO_API_ struct derrno_status derrno_from_dqlite_client(int rv, uint64_t failure_code, const char *message);
 
 // Returns the status for the result of a dqlite_node_*() function. In old dqlite releases, these
 // functions can also return raft error codes. Do not pass a return value from the C client,
-// because its numbers have different meanings.
+// because its numbers have different meanings. DQLITE_ERROR is in doubt, because
+// dqlite_node_handover() can return it after the leader has moved.
 DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 
 // C evaluates arguments in an unspecified order. This macro ensures that a call passed as the first
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_bae6e985e7ca(rv, failure_code, message) \
+#define derrno_from_dqlite_client_e0cbacfe6ae3(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_bae6e985e7ca)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_e0cbacfe6ae3)(derrno_rv_, failure_code, message); \
     })
 #endif
 

@@ -30,20 +30,21 @@
 #define DERRNO_BOOT_JOURNAL_LOST 21
 #define DERRNO_BOOT_WALL_CLOCK 22
 #define DERRNO_BOOT_FLASH_DEFECT 23
+#define DERRNO_BOOT_STORE_FAILED 24
 
 // BEGIN lookup
 #include <derrno/lookup.h>
 
 // Returns the verdict for a number in the boot domain, using an inline lookup.
 static inline derrno_verdict derrno_boot_classify(int32_t native) {
-    static const uint32_t dense[24] = {
+    static const uint32_t dense[25] = {
         0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x0007a822u, 0x0007a825u,
         0x0007a825u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x0007e825u, 0x0007e825u, 0x0007e825u, 0x00075221u, 0x0007e825u, 0x0007a825u,
-        0x00000000u, 0x0007a822u, 0x8000a801u,
+        0x00000000u, 0x0007a822u, 0x0007a822u, 0x8000a801u,
     };
     static const struct derrno_index_ table = {
-        dense, DERRNO_NULL_, 1, -1, 0x00000000u, 23, 0, 0};
+        dense, DERRNO_NULL_, 1, -1, 0x00000000u, 24, 0, 0};
     return derrno_dense_(&table, native);
 }
 // END lookup

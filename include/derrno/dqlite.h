@@ -22,6 +22,8 @@
 #define DERRNO_DQLITE_CONTEXT_WIRE DERRNO_CONTEXT_(DERRNO_DOMAIN_DQLITE, 1)
 // in a FAILURE from a server older than 1.6
 #define DERRNO_DQLITE_CONTEXT_LEGACY DERRNO_CONTEXT_(DERRNO_DOMAIN_DQLITE, 2)
+// in place of a number that may be a column count
+#define DERRNO_DQLITE_CONTEXT_COLUMN_COUNT DERRNO_CONTEXT_(DERRNO_DOMAIN_DQLITE, 3)
 
 // Contexts in the sqlite domain, for use with derrno_with_context().
 // in response to COMMIT
@@ -200,7 +202,7 @@
 // Returns the verdict for a number in the dqlite domain, using an inline lookup.
 static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
     static const uint32_t dense[25] = {
-        0x00000000u, 0x00539801u, 0x00019805u, 0x00579221u, 0x8000a801u, 0x8000a801u, 0x0064d823u,
+        0x00000000u, 0x0053a801u, 0x00019805u, 0x00579221u, 0x8000a801u, 0x8000a801u, 0x0064d823u,
         0x8000a801u, 0x8000a801u, 0x00019805u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0003560bu, 0x00039602u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
@@ -353,12 +355,30 @@ extern "C" {
 // breaks in the middle of a response, in which case the previous FAILURE's code and message are
 // left in place.
 //
+// After a failed query, the client reports the number of columns as the code, even if a write with
+// RETURNING was stored. A code from 2 to 2000 is therefore believed only with a message that
+// dqlite or SQLite sends with it. Otherwise the result is in doubt, and has the context
+// DERRNO_DQLITE_CONTEXT_COLUMN_COUNT.
+//
+// Limits:
+//
+// - A count is still misread if it is above 2000, if it is 1811, with which a trigger sends any
+//   message, or if the first column is named like one of the server's messages.
+// - A write with RETURNING is committed only when its last row has arrived, so pass the result of
+//   the call that sets `done`. dqlite 1.11.1 reports success for it, but does not store it.
+// - The status describes one statement. Add DERRNO_FACT_SEVERAL_STEPS for a text with several, and
+//   for OR FAIL, ON CONFLICT FAIL and RAISE(FAIL).
+// - Inside a transaction, roll back after any error. A virtual table that runs its own SQL can
+//   report a mistake such as "no such table" after the statement has changed rows.
+// - dqlite 1.18.2 can report "not leader" for a stored write if anything follows its semicolon.
+//
 // If `rv` is 1, `message` is NULL or a NUL-terminated string.
 struct derrno_status derrno_from_dqlite_client(int rv, uint64_t failure_code, const char *message);
 
 // Returns the status for the result of a dqlite_node_*() function. In old dqlite releases, these
 // functions can also return raft error codes. Do not pass a return value from the C client,
-// because its numbers have different meanings.
+// because its numbers have different meanings. DQLITE_ERROR is in doubt, because
+// dqlite_node_handover() can return it after the leader has moved.
 struct derrno_status derrno_from_dqlite_node(int rc);
 
 // Decodes a response from a dqlite server. Library only.
