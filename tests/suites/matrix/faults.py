@@ -28,7 +28,7 @@ def fault(function):
 
 def applies(name, client, write):
     if write == "returning" or name == "reply_misframed":
-        return write == "returning" and name in ("none", "reply_misframed")
+        return (write, name) == ("returning", "reply_misframed")
     if name == "before_commit":
         return write in client.transactions
     if name in ("window_ends", "resumed_late"):  # the other recipes use keys that never expire
