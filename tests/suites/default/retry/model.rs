@@ -86,9 +86,13 @@ impl Declared {
                     })
                 })
         });
-        all.filter(|declared| {
-            let needs_key = declared.key_expires || declared.call == Call::Repeated;
-            !needs_key || declared.has(Operation::UNIQUE)
+        // An expiring key multiplies the states, so it is combined with no option and with all.
+        let unique = Operation::UNIQUE;
+        let may_expire = [unique, unique.transaction().new_session()];
+        all.filter(move |declared| match declared.call {
+            _ if declared.key_expires => may_expire.contains(&declared.operation),
+            Call::Repeated => declared.has(unique),
+            _ => true,
         })
     }
 
@@ -229,9 +233,12 @@ impl Model<'_> {
             true => Fate::KeyRejected,
             false => Fate::Rejected,
         };
+        let is_not_sent =
+            facts == Facts::NOT_SENT && !has_steps && !verdict.given(facts).in_doubt();
         let fate = match (verdict.advice(), verdict.effect()) {
             (Advice::CONTINUE, _) if is_known => Fate::Open,
-            _ if failure.unsent || facts == Facts::NOT_SENT && !has_steps => Fate::Unsent,
+            _ if failure.unsent => Fate::Unsent,
+            _ if is_not_sent && rejected == Fate::Rejected => Fate::Unsent,
             (Advice::NONE, Effect::APPLIED) if is_known => Fate::Accepted,
             _ if is_uncommitted => rejected,
             _ if verdict.given(facts).effect() == Effect::NOT_APPLIED && !has_steps => rejected,
