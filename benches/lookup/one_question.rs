@@ -82,7 +82,7 @@ pub(crate) fn zookeeper(rc: i32, state: i32) -> bool {
 pub(crate) fn fluss(error_code: i32, message: &str) -> bool {
     match error_code {
         1 | 3 | 9 | 10 | 11 | 12 | 14 | 21 | 24 | 25 | 26 | 28 | 29 | 31 | 33 | 44 | 51 | 65
-        | 69 | 70 | 72 | 73 => true,
+        | 69 | 70 | 72 | 73 | 74 => true,
         // The client reports all of its own errors with this number.
         -2 => {
             message.starts_with("Fluss writer closed: ")

@@ -2,7 +2,7 @@
 .PHONY: setup-servers
 
 JARS = $(BUILD)/jars
-JAR_SETS = curator fluss-server fluss-client jmh kafka nats zookeeper
+JAR_SETS = curator fluss-server fluss-client fluss-latest jmh kafka nats zookeeper
 GO = $(BUILD)/go
 
 setup-servers: $(JARS)/done $(JARS)/plugins.done $(GO)/done

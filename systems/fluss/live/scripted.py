@@ -19,7 +19,7 @@ import scenario
 from protocol import message
 
 REASONS = {
-    "only in 1.0": range(64, 74),
+    "only in 1.0": range(64, 75),
     "not raised by 0.9.1": [13, 40, 51],
     "raised only inside a server": [27, 32],
     "needs a storage failure": [10, 11, 26, 30],

@@ -2,9 +2,10 @@ import java.util.*;
 import java.util.jar.JarFile;
 import org.apache.fluss.exception.*;
 import org.apache.fluss.rpc.protocol.Errors;
+import org.apache.fluss.server.exception.KvBuildingException;
 
 /**
- * Prints the codes and exception classes of the Fluss jar on the class path, as
+ * Prints the codes and exception classes of the Fluss jars on the class path, as
  * `domain,code,fact,value` lines.
  */
 public class Ask {
@@ -18,10 +19,17 @@ public class Ask {
                 print("fluss", error.code(), "repeats", retriable(error.exception().getClass()));
             }
         }
+        printClasses(Errors.class, "exception", withCode);
+        printClasses(KvBuildingException.class, "server/exception", withCode);
+    }
+
+    /** Prints the classes of one package in the jar that contains `member`. */
+    private static void printClasses(Class<?> member, String directory, Set<Class<?>> withCode)
+            throws Exception {
         try (JarFile jar = new JarFile(
-                Errors.class.getProtectionDomain().getCodeSource().getLocation().getPath())) {
+                member.getProtectionDomain().getCodeSource().getLocation().getPath())) {
             for (String file : jar.stream().map(entry -> entry.getName()).toList()) {
-                if (file.matches("org/apache/fluss/(server/)?exception/\\w+\\.class")) {
+                if (file.matches("org/apache/fluss/" + directory + "/\\w+\\.class")) {
                     Class<?> type = Class.forName(file.replace(".class", "").replace('/', '.'));
                     String parent = type.getSuperclass().getName();
                     print("fluss_java", type.getName(), "class",

@@ -1,11 +1,10 @@
-//! Compares the tables with the server's jar, pyfluss and fluss-rs.
+//! Compares the tables with the Java client's and the server's jars, pyfluss and fluss-rs.
 
 use std::path::PathBuf;
 use std::process::Command;
 
 use derrno::Domain;
 use derrno_codes::Client;
-use derrno_tests::catalog::{file, get};
 use derrno_tests::workspace::{jars, root, run, scratch};
 
 use crate::check::check;
@@ -33,7 +32,7 @@ fn matches_upstream() {
     let java = java_facts();
     compared.extend(
         [Domain::FLUSS, Domain::FLUSS_JAVA]
-            .map(|domain| Compared::new(domain, "Java", "0.9.1", &java)),
+            .map(|domain| Compared::new(domain, "Java", "1.0.0", &java)),
     );
     let texts = texts_in(Client::FLUSS_RS, &rust);
     check("fluss", &compared, &texts);
@@ -44,33 +43,15 @@ fn the_java_texts_of_the_log_patterns_are_in_the_jars() {
     run(&mut ask("fluss", "check_patterns"));
 }
 
-/// Returns the codes and classes in the server's jar, plus the entries in `newer.csv`, which come
-/// from later Fluss versions.
+/// Returns the codes and classes of the latest Java client, plus the classes that only the server
+/// has. Maven Central has no server of that release.
 fn java_facts() -> Vec<Fact> {
+    let class_path = std::env::join_paths(["fluss-latest", "fluss-server"].map(jars));
     let mut java = Command::new("java");
     java.arg("-cp")
-        .arg(jars("fluss-server"))
+        .arg(class_path.expect("the paths have no separator"))
         .arg(root("systems/fluss/upstream/Ask.java"));
-    let mut facts = read_facts(&mut java, "");
-    for line in file("systems/fluss/upstream/newer.csv") {
-        let domain = Domain::by_name(get(&line, "domain")).expect("a domain");
-        let [code, fact, value] =
-            ["code", "fact", "value"].map(|column| get(&line, column).to_owned());
-        let in_jar =
-            |known: &Fact| known.fact == fact && known.code.rsplit('.').next() == Some(&code);
-        assert!(
-            !facts.iter().any(in_jar),
-            "{}: remove this line, because the jar has it",
-            get(&line, "at")
-        );
-        facts.push(Fact {
-            domain,
-            code,
-            fact,
-            value,
-        });
-    }
-    facts
+    read_facts(&mut java, "")
 }
 
 /// Builds the program that queries fluss-rs, using only the source file that defines the crate's

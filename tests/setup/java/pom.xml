@@ -39,6 +39,16 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- Only for the upstream check. The live tests use the release that also has a server on Maven Central. -->
+    <profile>
+      <id>fluss-latest</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.fluss</groupId><artifactId>fluss-client</artifactId><version>1.0.0</version>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>kafka</id>
       <dependencies>
