@@ -28,6 +28,7 @@ class transaction:
     Raises TypeError for any other connection. Raises RuntimeError if the connection is already in
     a transaction, if the block ends the transaction with an SQL statement, or if it catches an
     error that aborted the transaction. psycopg's own block would then return without committing.
+    It cannot detect a statement that also begins a new transaction, such as `COMMIT AND CHAIN`.
     """
 
     def __init__(self, connection: Any) -> None:

@@ -122,9 +122,7 @@ static inline struct derrno_status derrno_libpq_result_(const PGconn *conn, PGre
     const bool is_complete =
         status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK || status == PGRES_EMPTY_QUERY;
     if (!is_complete || !ended_well) return derrno_libpq_unfinished_(conn);
-    // ROLLBACK TO SAVEPOINT has the same tag, but leaves the transaction open.
-    if (derrno_libpq_rolled_back_(result) && PQtransactionStatus(conn) != PQTRANS_INTRANS)
-        return derrno_libpq_not_committed_();
+    if (derrno_libpq_rolled_back_(result)) return derrno_libpq_not_committed_();
     return derrno_libpq_code_(DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION);
 }
 
@@ -135,8 +133,10 @@ static inline struct derrno_status derrno_libpq_result_(const PGconn *conn, PGre
 // PQgetResult() has returned NULL, and always in pipeline mode, a result without an error is in
 // doubt. Use derrno_libpq_wait(), or in an event loop, keep the last result and pass it afterwards.
 //
-// A transaction that ended with the command tag ROLLBACK maps to 25P02, because the server also
-// responds with that tag to a COMMIT of a failed transaction.
+// The command tag ROLLBACK maps to 25P02, because the server also responds with that tag to a
+// COMMIT or COMMIT AND CHAIN of a failed transaction. For ROLLBACK TO SAVEPOINT, which looks the
+// same, use derrno_from_libpq_before_commit(). PQexec() returns only the last result of a query, so
+// do not let another statement follow a COMMIT in the same query.
 //
 // If `result` is NULL, the code describes the connection. It is then a success only if the
 // connection is open and has no error, query or transaction. A NULL `conn` is never a success.
@@ -164,7 +164,8 @@ static inline bool derrno_libpq_transfer_(PGconn *conn, int timeout_ms) {
 // Reads every result of an asynchronous query or a pipeline, and returns the status of the first
 // error, or a success if there was none. `sent` is the return value of PQsendQuery() or a similar
 // function; for a pipeline, combine those of all calls, including PQpipelineSync(), with &&. An
-// error in a pipeline with several Syncs is in doubt, because each Sync commits separately.
+// error in a pipeline with several Syncs is in doubt, because each Sync commits separately. So is
+// a request that continues after the command tag ROLLBACK, which may stand for a failed COMMIT.
 //
 // If the server is silent for `timeout_ms`, the code is 08006, and derrno_libpq_ready() replaces
 // the connection. A negative timeout never expires. The start of a COPY is in doubt; call this
@@ -176,7 +177,7 @@ static inline struct derrno_status derrno_libpq_wait(PGconn *conn, int sent, int
                                                      PGresult **out) {
     PGresult *kept = DERRNO_NULL_;
     const bool is_pipeline = PQpipelineStatus(conn) != PQ_PIPELINE_OFF;
-    bool failed = false, copying = false, awaits_sync = is_pipeline;
+    bool failed = false, copying = false, rolled_back = false, awaits_sync = is_pipeline;
     int syncs = 0;
     struct derrno_status code;
     while (sent && !copying && PQtransactionStatus(conn) == PQTRANS_ACTIVE) {
@@ -191,6 +192,7 @@ static inline struct derrno_status derrno_libpq_wait(PGconn *conn, int sent, int
         copying = status == PGRES_COPY_IN || status == PGRES_COPY_OUT || status == PGRES_COPY_BOTH;
         awaits_sync = is_pipeline && !is_sync;
         syncs += is_sync;
+        rolled_back = rolled_back || derrno_libpq_rolled_back_(result);
         if (failed || is_sync) {
             PQclear(result);
         } else {
@@ -207,6 +209,8 @@ static inline struct derrno_status derrno_libpq_wait(PGconn *conn, int sent, int
         code = derrno_libpq_code_(DERRNO_SQLSTATE_CONNECTION_FAILURE);
     } else {
         code = derrno_libpq_result_(conn, kept, !awaits_sync);
+        if (rolled_back && derrno_succeeded(code))
+            code = derrno_with_facts(derrno_libpq_not_committed_(), DERRNO_FACT_SEVERAL_STEPS);
         if (syncs + awaits_sync > 1) code = derrno_with_facts(code, DERRNO_FACT_SEVERAL_STEPS);
     }
     if (out == DERRNO_NULL_) {
@@ -227,12 +231,17 @@ static inline struct derrno_status derrno_from_libpq_commit(const PGconn *conn, 
 
 // Returns the status for a statement that was sent after BEGIN but before any COMMIT or PREPARE
 // TRANSACTION. If the connection broke or the statement was cancelled or timed out, the code
-// reports that the transaction was not applied.
+// reports that the transaction was not applied. The statement must not be ROLLBACK AND CHAIN, which
+// would be taken for a successful ROLLBACK TO SAVEPOINT.
 static inline struct derrno_status derrno_from_libpq_before_commit(const PGconn *conn,
                                                                  PGresult *result) {
     const struct derrno_status code = derrno_from_libpq(conn, result);
     const bool is_open = PQstatus(conn) == CONNECTION_OK;
     if (result == DERRNO_NULL_ && is_open) return derrno_failure_(code);
+    // This was not a COMMIT AND CHAIN, so it was a ROLLBACK TO SAVEPOINT.
+    if (derrno_libpq_rolled_back_(result) && PQtransactionStatus(conn) == PQTRANS_INTRANS &&
+        derrno_libpq_ended_well_(conn))
+        return derrno_libpq_code_(DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION);
     // An error leaves a transaction block aborted. If the session is idle instead, the statement
     // ran outside a block and may have committed.
     return !is_open || PQtransactionStatus(conn) == PQTRANS_INERROR

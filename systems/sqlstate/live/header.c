@@ -145,6 +145,24 @@ static PGconn *after(const char *sql) {
     return conn;
 }
 
+// The server reports no error when it rolls back instead of committing.
+static void commits_of_failed_transactions(void) {
+    static const char *const commits[] = {"COMMIT", "COMMIT AND CHAIN", "COMMIT; RESET ROLE"};
+    const char *failing = "BEGIN; INSERT INTO child VALUES (1); SELECT 1 / 0";
+    for (size_t i = 0; i < sizeof commits / sizeof *commits; i++) {
+        PGconn *conn = after(failing);
+        report_rows(commits[i], derrno_libpq_wait(conn, PQsendQuery(conn, commits[i]), -1, NULL));
+        PQfinish(conn);
+    }
+    PGconn *conn = after(failing);
+    fails("COMMIT AND CHAIN with PQexec", conn, "COMMIT AND CHAIN");
+    int sent = PQsendQuery(conn, "INSERT INTO child VALUES (1); COMMIT AND CHAIN");
+    report_rows("a successful COMMIT AND CHAIN", derrno_libpq_wait(conn, sent, -1, NULL));
+    sent = PQsendQuery(conn, "INSERT INTO child VALUES (1); SAVEPOINT s; ROLLBACK TO s; COMMIT");
+    report_rows("a commit after a savepoint", derrno_libpq_wait(conn, sent, -1, NULL));
+    PQfinish(conn);
+}
+
 static void unusable_connections(void) {
     insert_on("a connection that was closed while idle", ended("SELECT 1"));
     insert_on("a read-only connection", after("SET default_transaction_read_only = on"));
@@ -244,7 +262,9 @@ int main(int count, char **arguments) {
     printf("reconnects if a new session is acceptable: %s\n",
            derrno_libpq_ready(conn, &retry) ? "yes" : "no");
     fails("its statement", conn, "SELECT 1");
-    fails("ROLLBACK TO SAVEPOINT", conn, "BEGIN; SAVEPOINT s; ROLLBACK TO s");
+    result = PQexec(conn, "BEGIN; SAVEPOINT s; ROLLBACK TO s");
+    report("ROLLBACK TO SAVEPOINT", derrno_from_libpq_before_commit(conn, result));
+    PQclear(result);
     fails("the start of a COPY", conn, "COPY log FROM STDIN");
     PQfinish(conn);
     conn = connect_as("secret", "postgres", "wrong");
@@ -253,6 +273,7 @@ int main(int count, char **arguments) {
 
     asynchronous_calls();
     unusable_connections();
+    commits_of_failed_transactions();
     fatal_after_commit();
     PQenterPipelineMode(admin);
     PQsendQueryParams(admin, "SELEC 1", 0, NULL, NULL, NULL, NULL, 0);
