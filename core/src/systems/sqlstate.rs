@@ -16,8 +16,13 @@ const INVALID: i32 = -1;
 /// The server also ends a session for an ordinary error that occurs after the commit, such as a
 /// notification that it cannot encode. If the severity is `FATAL` or `PANIC`, but the code does not
 /// describe the end of a session, the status therefore has [`Facts::SEVERAL_STEPS`] and is in doubt.
-/// Other `FATAL` codes, such as `57P05`, keep their verdict. If a proxy may have dropped the
-/// response to a pending request, report [`no_response`](crate::no_response) instead.
+///
+/// **Twelve `FATAL` codes are reported as not applied**, because PostgreSQL sends them when it
+/// refuses a login (`08001`, `08004`, `0A000`, `28000`, `28P01`, `3D000`, `42501`, `53300`,
+/// `57P03`), ends an idle session (`25P03`, `57P05`), or ends a session on a standby (`40001`).
+/// This function cannot see whether a request was pending. If one was, a proxy may have lost its
+/// response and forwarded the error instead. After any `FATAL` or `PANIC` error that ends a request
+/// rather than a login, report [`CONNECTION_FAILURE`], as derrno's adapter for libpq does.
 ///
 /// ```
 /// use derrno::{Advice, codes::sqlstate};
