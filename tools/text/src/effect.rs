@@ -3,40 +3,13 @@
 //! An event can describe several attempts. If one of them may have been applied, it does not matter
 //! that a later one was rejected, or which of them ranks first.
 
-use derrno::{Domain, Effect, Kind, Status, Verdict};
+use derrno::{Domain, Kind, Status};
 
-use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
-use crate::findings::sqlite_primary;
+use crate::finding::{Confidence, Evidence, Finding, Origin, Worst, worsen};
 
 /// The longest text between the number and the message of one error, such as `,"description":"`.
 /// If they are further apart, they count as two errors, which can only make the effect worse.
 const MAX_GAP: usize = 20;
-
-/// The effect of an event, and the error that decided it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Worst {
-    pub(crate) meaning: Meaning,
-    /// Only the effect and the doubt are meaningful.
-    pub(crate) verdict: Verdict,
-}
-
-/// Returns `own` with the worse of the two effects. The reasons for doubt are combined, because the
-/// write is settled only if all of them are ruled out.
-pub(crate) fn worsen(own: Verdict, other: Verdict) -> Verdict {
-    match (own.effect(), other.effect()) {
-        (Effect::MAYBE_APPLIED, Effect::MAYBE_APPLIED) => {
-            own.with_doubt(own.doubt().union(other.doubt()))
-        }
-        // A known reason would claim that nothing was written once it is ruled out.
-        (Effect::APPLIED, Effect::MAYBE_APPLIED) | (Effect::MAYBE_APPLIED, Effect::APPLIED) => {
-            own.with_effect(Effect::MAYBE_APPLIED)
-        }
-        (_, Effect::MAYBE_APPLIED) => own.with_doubt(other.doubt()),
-        (Effect::NONE | Effect::NOT_APPLIED, Effect::APPLIED)
-        | (Effect::NONE, Effect::NOT_APPLIED) => own.with_effect(other.effect()),
-        _ => own,
-    }
-}
 
 /// Gives the effect of the event to its first finding and to those beside it. `ranked` holds the
 /// reported findings, and `all` holds every match, including those that the ranking merged or
@@ -135,4 +108,11 @@ fn repeats(text: &[u8], finding: &Finding, reported: &Finding) -> bool {
         && reported.evidence != Evidence::Class
         && (is_class() || is_status())
         && gap().is_some()
+}
+
+/// Returns the primary result code, if `code` is in SQLite's numbering.
+fn sqlite_primary(code: Status) -> Option<i32> {
+    [Domain::SQLITE, Domain::DQLITE]
+        .contains(&code.table_domain())
+        .then_some(code.native() & 0xff)
 }

@@ -4,8 +4,7 @@
 use derrno::{Advice, Domain, Effect, Kind, Status};
 use derrno_codes::{Answer, Cause, Diagnosis, Platform, Unescaped};
 
-use crate::effect::Worst;
-use crate::finding::{Confidence, Evidence, Finding, Meaning};
+use crate::finding::{Confidence, Evidence, Finding, Meaning, Worst};
 use crate::platform::{platform, platform_advice};
 
 /// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a

@@ -3,10 +3,9 @@
 use std::fmt;
 use std::ops::Range;
 
-use derrno::{Status, Verdict};
+use derrno::{Effect, Status, Verdict};
 
 use crate::codes::Client;
-use crate::effect::{Worst, worsen};
 use crate::notice::Notice;
 
 /// The kind of evidence that identifies a code, ordered from most to least specific.
@@ -141,6 +140,32 @@ pub struct Finding {
     pub(crate) origin: Origin,
     /// The effect of the event, if the event has other findings.
     pub(crate) worst: Option<Worst>,
+}
+
+/// The effect of an event, and the error that decided it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Worst {
+    pub(crate) meaning: Meaning,
+    /// Only the effect and the doubt are meaningful.
+    pub(crate) verdict: Verdict,
+}
+
+/// Returns `own` with the worse of the two effects. The reasons for doubt are combined, because the
+/// write is settled only if all of them are ruled out.
+pub(crate) fn worsen(own: Verdict, other: Verdict) -> Verdict {
+    match (own.effect(), other.effect()) {
+        (Effect::MAYBE_APPLIED, Effect::MAYBE_APPLIED) => {
+            own.with_doubt(own.doubt().union(other.doubt()))
+        }
+        // A known reason would claim that nothing was written once it is ruled out.
+        (Effect::APPLIED, Effect::MAYBE_APPLIED) | (Effect::MAYBE_APPLIED, Effect::APPLIED) => {
+            own.with_effect(Effect::MAYBE_APPLIED)
+        }
+        (_, Effect::MAYBE_APPLIED) => own.with_doubt(other.doubt()),
+        (Effect::NONE | Effect::NOT_APPLIED, Effect::APPLIED)
+        | (Effect::NONE, Effect::NOT_APPLIED) => own.with_effect(other.effect()),
+        _ => own,
+    }
 }
 
 /// The entry in `systems/` that produced a finding.

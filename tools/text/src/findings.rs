@@ -60,13 +60,6 @@ fn doubt_shared_texts(found: &mut [Finding]) {
     }
 }
 
-/// Returns the primary result code, if `code` is in SQLite's numbering.
-pub(crate) fn sqlite_primary(code: Status) -> Option<i32> {
-    [Domain::SQLITE, Domain::DQLITE]
-        .contains(&code.table_domain())
-        .then_some(code.native() & 0xff)
-}
-
 /// Keeps the better of two findings for one code, with the facts of both. Two statuses that a
 /// program printed itself describe different calls, so their facts are not combined.
 fn merge(best: &mut Finding, mut other: Finding) {
