@@ -173,7 +173,11 @@ fn a_fatal_sqlstate_is_in_doubt_unless_it_explains_why_the_session_ended() {
     settled.sort();
     // A refused login, an idle session, or a conflict on a standby, which cannot write.
     let expected = "08001 08004 0A000 25P03 28000 28P01 3D000 40001 42501 53300 57P03 57P05";
-    assert_eq!(settled.join(" "), expected, "the Rust and C docs list these");
+    assert_eq!(
+        settled.join(" "),
+        expected,
+        "the Rust and C docs list these"
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use derrno::{Advice, Doubt, Effect, Facts, Lost, Status, Verdict};
+use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Status, Verdict};
 
 use crate::builtin::{causes, details, domain};
 use crate::cause::Cause;
@@ -29,7 +29,7 @@ pub struct Answer {
     pub summary: String,
     /// The effect on a write, with the reasons for any doubt. It is never empty if a write may have
     /// been applied. It is empty if nothing failed, if no request returns the error, or if `what`
-    /// says that nothing was written.
+    /// says that nothing was written and the code is not from a log.
     pub write: String,
     /// What to do, or `""`.
     pub then: String,
@@ -51,6 +51,45 @@ pub struct Answer {
     is_inferred: bool,
     /// See [`Details::outside_requests`].
     is_outside_requests: bool,
+    subject: Subject,
+}
+
+/// What the sentence about the write describes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Subject {
+    /// A call to a client, as a verdict does.
+    Call,
+    /// One logged attempt.
+    Attempt,
+    /// A logged attempt that was rejected, possibly because an earlier copy was applied.
+    PossibleCopy,
+}
+
+/// Returns the verdict of a code that was found in a log.
+///
+/// A log line does not prove that the request was sent once. A rejection that an earlier copy can
+/// cause, such as a conflict, is therefore in doubt, unless the code's facts rule that copy out.
+///
+/// ```
+/// use derrno::{Doubt, Facts, Status, codes::zookeeper};
+/// let conflict = Status::from_code(zookeeper::BADVERSION);
+/// assert_eq!(derrno_codes::logged_verdict(conflict).doubt(), Doubt::EARLIER_COPY);
+/// assert!(!derrno_codes::logged_verdict(conflict.with_facts(Facts::SENT_ONCE)).in_doubt());
+/// ```
+#[must_use]
+pub fn logged_verdict(code: Status) -> Verdict {
+    let verdict = code.verdict();
+    // An earlier copy can also have used the last of a quota.
+    let may_be_caused = verdict.kind().may_be_own_write() || verdict.kind() == Kind::QUOTA_EXCEEDED;
+    let is_ruled_out = [Facts::SENT_ONCE, Facts::NOT_SENT, Facts::READ]
+        .iter()
+        .any(|fact| code.facts().contains(*fact));
+    let follows_no_write = |row| details(&row).outside_requests || details(&row).only_reads;
+    if may_be_caused && !is_ruled_out && !code.row().is_some_and(follows_no_write) {
+        verdict.given(Facts::RESENT)
+    } else {
+        verdict
+    }
 }
 
 /// A cause as presented in an [`Answer`]: either an entry in `causes.toml`, or another error in the
@@ -139,6 +178,24 @@ impl Answer {
         answer
     }
 
+    /// Like [`Answer::on_platform`], for a code that was found in a log. The sentence about the
+    /// write describes only the logged attempt; see [`logged_verdict`].
+    #[must_use]
+    pub fn in_log(code: Status, platform: Option<Platform>) -> Answer {
+        let mut answer = Answer::on_platform(code, platform);
+        let verdict = logged_verdict(code);
+        answer.subject = Subject::Attempt;
+        if verdict.effect() != answer.verdict.effect() {
+            answer.subject = Subject::PossibleCopy;
+            if answer.is_inferred && answer.caveat.is_empty() {
+                INFERRED_REASONS.clone_into(&mut answer.caveat);
+            }
+        }
+        answer.verdict = verdict;
+        answer.write = answer.describe_write();
+        answer
+    }
+
     /// Accounts for the facts of a call, which the row's message does not know about.
     fn apply_facts(&mut self, code: Status) {
         let (before, after) = (code.without_facts().verdict(), code.verdict());
@@ -197,6 +254,7 @@ impl Answer {
             mentions,
             is_inferred: false,
             is_outside_requests: false,
+            subject: Subject::Call,
         };
         answer.write = answer.describe_write();
         answer
@@ -274,6 +332,17 @@ impl Answer {
     /// Returns a sentence about the outcome of the write, without repeating the message.
     fn describe_write(&self) -> String {
         let verdict = self.verdict;
+        if self.subject == Subject::PossibleCopy && verdict.doubt() == Doubt::EARLIER_COPY {
+            return POSSIBLE_COPY.to_owned();
+        }
+        let is_logged = self.subject != Subject::Call;
+        // A claim that nothing was written must not extend to attempts that the line does not show.
+        let limited = |claim: &str| match claim.split_at_checked(1) {
+            Some((first, rest)) if is_logged && !verdict.doubt().contains(Doubt::EARLIER_COPY) => {
+                format!("In this attempt, {}{rest}", first.to_ascii_lowercase())
+            }
+            _ => claim.to_owned(),
+        };
         if self.has_reasons() && verdict.advice() != Advice::CONTINUE {
             let needs_warning = self.mentions != Mentions::Verification
                 && verdict.may_retry(derrno::Operation::IDEMPOTENT.new_session());
@@ -282,10 +351,11 @@ impl Answer {
             } else {
                 ""
             };
-            return format!("{}{warning}", verdict.doubt());
+            return limited(&format!("{}{warning}", verdict.doubt()));
         }
         let sentence = match (verdict.effect(), self.mentions) {
             (Effect::NOT_APPLIED, _) if self.is_outside_requests => "",
+            (Effect::NOT_APPLIED, _) if self.is_inferred && is_logged => INFERRED_ATTEMPT,
             (Effect::NOT_APPLIED, _) if self.is_inferred => INFERRED,
             (Effect::MAYBE_APPLIED, _) if verdict.advice() == Advice::CONTINUE => {
                 "If this was a write and you stop now, it may have been applied."
@@ -297,16 +367,20 @@ impl Answer {
             }
             (Effect::MAYBE_APPLIED, _) => "If this was a write, it may have been applied.",
             _ if verdict.advice() == Advice::REDO && verdict.lost() == Lost::TRANSACTION => {
-                "Nothing was written. Do not retry this statement by itself."
+                return limited("Nothing was written. Do not retry this statement by itself.");
             }
+            (_, Mentions::Effect) if is_logged => "That describes only this attempt.",
             (_, Mentions::Effect) => "",
-            _ => "Nothing was written.",
+            _ => return limited("Nothing was written."),
         };
         sentence.to_owned()
     }
 }
 
 const INFERRED: &str = "If this was a write, it was probably not applied (inferred, not verified).";
+const INFERRED_ATTEMPT: &str =
+    "If this was a write, this attempt was probably not applied (inferred, not verified).";
+const POSSIBLE_COPY: &str = "If this was a write, this attempt was rejected, but an earlier copy may have been applied and caused the error. Verify the write unless it was sent only once.";
 const INFERRED_REASONS: &str = "The effect on the write is inferred, not verified.";
 const VERIFY_IF_POSSIBLE: &str = " If that is possible, verify the write before retrying.";
 const FACTS_DECIDE: &str =
@@ -363,8 +437,6 @@ pub const fn advice(advice: Advice) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use derrno::Kind;
-
     use super::*;
 
     fn rows(effect: Effect) -> impl Iterator<Item = derrno::Row> {

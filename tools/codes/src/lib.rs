@@ -32,7 +32,7 @@ pub mod words;
 
 #[cfg(feature = "all")]
 pub use {
-    answer::{Answer, Diagnosis, advice},
+    answer::{Answer, Diagnosis, advice, logged_verdict},
     builtin::{
         cause_in, causes, caveat, definitions, domain, evidence, fields, if_persistent, note,
         prints, review,

@@ -261,6 +261,8 @@ pub struct Details {
     /// Whether the error comes from startup, a handshake or traffic between servers, so that no
     /// request returns it.
     pub outside_requests: bool,
+    /// Whether only reads return the error, so that an earlier copy of a write cannot cause it.
+    pub only_reads: bool,
     /// What happened, without the message's claim about the write, or `""` if the message makes
     /// none. It is shown when this code is the cause of another error.
     pub summary: &'static str,
@@ -288,6 +290,7 @@ impl Details {
         note: "",
         mentions: Mentions::Nothing,
         outside_requests: false,
+        only_reads: false,
         summary: "",
         addendum: "",
         evidence: Evidence::Inferred,

@@ -20,10 +20,10 @@ pub(crate) fn spread_worst(text: &[u8], ranked: &mut [Finding], all: &[Finding])
     };
     let mut worst = Worst {
         meaning: best.meaning,
-        verdict: best.meaning.verdict(),
+        verdict: best.meaning.logged_verdict(),
     };
     for finding in ranked.iter().chain(all) {
-        let verdict = worsen(worst.verdict, finding.meaning.verdict());
+        let verdict = worsen(worst.verdict, finding.meaning.logged_verdict());
         if verdict != worst.verdict && is_an_error(text, finding, ranked, all) {
             let meaning = finding.meaning;
             worst = Worst { meaning, verdict };

@@ -47,7 +47,7 @@ impl Finding {
             !is_errno || self.meaning.verdict().effect() != Effect::NONE
         };
         match self.worst.filter(is_about_requests) {
-            Some(worst) if self.verdict() != self.meaning.verdict() => {
+            Some(worst) if self.verdict() != self.meaning.logged_verdict() => {
                 answer.beside(worst.meaning, self.verdict())
             }
             _ => answer,
@@ -61,7 +61,7 @@ impl Finding {
         event: &str,
     ) -> Answer {
         let platform = platform(&Unescaped::new(event.as_bytes()).bytes);
-        let mut answer = Answer::on_platform(code, platform);
+        let mut answer = Answer::in_log(code, platform);
         if self.confidence == Confidence::Possible {
             answer = answer.without_reassurance();
         }

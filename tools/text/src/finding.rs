@@ -86,6 +86,15 @@ impl Meaning {
         }
     }
 
+    /// Returns the verdict as far as a log can show it; see [`derrno_codes::logged_verdict`].
+    #[must_use]
+    pub fn logged_verdict(self) -> Verdict {
+        match self {
+            Meaning::Status(code) => derrno_codes::logged_verdict(code),
+            Meaning::Notice(text) => text.verdict,
+        }
+    }
+
     /// Returns the meaning without the facts about one particular call, for grouping events.
     #[must_use]
     pub fn without_facts(self) -> Meaning {
@@ -223,8 +232,8 @@ impl Finding {
         }
     }
 
-    /// Returns the verdict of the code or notice, with the worst effect of any error in its event.
-    /// A less likely reading of the first finding's words keeps its own effect.
+    /// Returns the [logged verdict](Meaning::logged_verdict), with the worst effect of any error in
+    /// its event. A less likely reading of the first finding's words keeps its own effect.
     ///
     /// ```
     /// let line = b"#1: nats: timeout #2: nats: no responders available for request";
@@ -234,7 +243,7 @@ impl Finding {
     /// ```
     #[must_use]
     pub fn verdict(&self) -> Verdict {
-        let own = self.meaning.verdict();
+        let own = self.meaning.logged_verdict();
         self.worst.map_or(own, |worst| worsen(own, worst.verdict))
     }
 

@@ -71,7 +71,16 @@ fn every_row_keeps_its_own_sentences_in_a_servers_log() {
             answer(&format!("sshd[1]: {code}")).1,
         );
         assert_eq!(logged.what, own.what, "{code}");
-        assert!(logged.write.starts_with(&own.write), "{code}");
+        if code.verdict().doubt() == derrno::Doubt::UNKNOWN {
+            assert!(logged.write.starts_with(&own.write), "{code}");
+        } else if code.verdict().effect() == Effect::NOT_APPLIED {
+            // A line describes one attempt, so it cannot repeat a claim about the whole call.
+            assert!(
+                logged.write.is_empty() || logged.write != own.write,
+                "{code}"
+            );
+        }
+        assert!(own.write.is_empty() || !logged.write.is_empty(), "{code}");
         // The fix for a confirmed cause may replace the advice.
         assert!(logged.then == own.then || logged.cause.is_some(), "{code}");
     }

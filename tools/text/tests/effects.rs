@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use derrno::{Domain, Doubt, Effect, Facts, Row, Verdict};
+use derrno::{Domain, Doubt, Effect, Facts, Kind, Row, Verdict};
 use derrno_text::report::{Log, Options};
 use derrno_text::{Confidence, Evidence, Finding, Recognizer, Scanner};
 use proptest::prelude::*;
@@ -37,12 +37,12 @@ fn texts(row: &Row) -> impl Iterator<Item = &'static str> + use<> {
     all.filter(|text| !text.is_empty() && !text.contains('{'))
 }
 
-/// Every code in derrno's own format, with the verdict that the table gives it.
+/// Every code in derrno's own format, with the verdict that it gets in a log.
 static CODES: LazyLock<Vec<(String, Verdict)>> = LazyLock::new(|| {
     let facts = [Facts::NONE, Facts::NOT_SENT];
     let codes = rows().flat_map(|row| facts.map(|facts| row.status().with_facts(facts)));
     codes
-        .map(|code| (code.to_string(), code.verdict()))
+        .map(|code| (code.to_string(), derrno_codes::logged_verdict(code)))
         .collect()
 });
 
@@ -157,7 +157,38 @@ fn one_error_in_several_terms_keeps_its_effect() {
         "org.apache.fluss.exception.FlussException: Failed to start the TabletServer.",
     ] {
         let best = &recognize(line)[0];
-        assert_eq!(best.verdict(), best.meaning.verdict(), "{line}");
+        assert_eq!(best.verdict(), best.meaning.logged_verdict(), "{line}");
+    }
+}
+
+#[test]
+fn a_rejection_that_an_earlier_copy_can_cause_is_in_doubt() {
+    let conflict = "KeeperErrorCode = BadVersion for /doc";
+    let syntax = r#"dqlite: near "SELEC": syntax error"#;
+    for line in [
+        &format!("{conflict}\n\tat org.apache.curator.RetryLoop.callWithRetry(RetryLoop.java:88)"),
+        &format!("{syntax}\nCaused by: {conflict}"),
+        "KeeperErrorCode = NoNode for /doc",
+        "k8s-dqlite: UNIQUE constraint failed: orders.id",
+        "org.apache.fluss.exception.TableAlreadyExistException: Table a.b already exists.",
+        "nats: API error: code=400 err_code=10071",
+        "zookeeper:-125 QUOTAEXCEEDED",
+    ] {
+        let copy = Verdict::from_kind(Kind::CONFLICT).with_doubt(Doubt::EARLIER_COPY);
+        let verdict = check_event(line, &[copy]).expect(line);
+        assert_ne!(verdict.doubt(), Doubt::UNKNOWN, "{line}");
+    }
+    for line in [
+        syntax,
+        "zookeeper:-103+sent_once BADVERSION",
+        "nats.js.errors.KeyNotFoundError: nats: key not found",
+        "getaddrinfo: Name or service not known",
+    ] {
+        assert_eq!(
+            recognize(line)[0].verdict().effect(),
+            Effect::NOT_APPLIED,
+            "{line}"
+        );
     }
 }
 

@@ -278,6 +278,7 @@ fn host_details(domains: &[Definition]) -> String {
             note,
             mentions,
             outside_requests,
+            only_reads,
             summary,
             addendum,
             evidence,
@@ -312,8 +313,9 @@ fn host_details(domains: &[Definition]) -> String {
         } else {
             ""
         };
+        let reads = if only_reads { "only_reads: true, " } else { "" };
         format!(
-            "    ({place}, D {{ mentions: {mentions:?}, evidence: {evidence:?}, prints: &[{prints}], {texts}{outside}{bug}..D::NONE }}),\n"
+            "    ({place}, D {{ mentions: {mentions:?}, evidence: {evidence:?}, prints: &[{prints}], {texts}{outside}{reads}{bug}..D::NONE }}),\n"
         )
     };
     let domain = |domain: &Definition| {

@@ -310,6 +310,7 @@ impl<'a> Cells<'a> {
             retired: self.flag("retired"),
             details: Details {
                 outside_requests: false,
+                only_reads: false,
                 prints: &[],
                 matches: self.text("match"),
                 note: self.text("note"),

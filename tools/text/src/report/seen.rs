@@ -67,7 +67,7 @@ impl Seen {
                 && !other.is_beside(best)
         });
         let bare = best.meaning.without_facts();
-        let facts_matter = bare.verdict() != best.meaning.verdict();
+        let facts_matter = bare.logged_verdict() != best.meaning.logged_verdict();
         Seen {
             meaning: if facts_matter { best.meaning } else { bare },
             verdict: best.verdict(),

@@ -36,6 +36,8 @@ struct Settings {
     text_identifies_code: bool,
     #[serde(default)]
     outside_requests: Vec<String>,
+    #[serde(default)]
+    only_reads: Vec<String>,
     primary_mask: Option<i32>,
     span: Option<[i32; 2]>,
     #[serde(default)]
@@ -141,7 +143,7 @@ pub(super) fn apply(
 
 /// Marks the rows that a pattern names, and returns `false` if there are none. Only `not_applied`
 /// rows are marked, so a pattern can never hide a warning.
-fn mark_outside_requests(definition: &mut Definition, pattern: &str) -> bool {
+fn mark_rows(definition: &mut Definition, pattern: &str, mark: fn(&mut RowDecl)) -> bool {
     let (name, context) = match pattern.split_once('@') {
         Some((name, context)) => (name, Some(context)),
         None => (pattern, None),
@@ -159,7 +161,7 @@ fn mark_outside_requests(definition: &mut Definition, pattern: &str) -> bool {
             && row.verdict.effect() == Effect::NOT_APPLIED
     };
     let rows = definition.rows.iter_mut().filter(is_named);
-    rows.map(|row| row.details.outside_requests = true).count() > 0
+    rows.map(mark).count() > 0
 }
 
 fn configure(
@@ -180,12 +182,20 @@ fn configure(
             ),
         }
     }
-    for pattern in &settings.outside_requests {
-        if !mark_outside_requests(definition, pattern) {
-            let message = format!("`{pattern}` names no `not_applied` row; fix `outside_requests`");
-            report(offset, message);
+    let mut mark = |key: &str, patterns: &[String], mark: fn(&mut RowDecl)| {
+        for pattern in patterns {
+            if !mark_rows(definition, pattern, mark) {
+                let message = format!("`{pattern}` names no `not_applied` row; fix `{key}`");
+                report(offset, message);
+            }
         }
-    }
+    };
+    mark("outside_requests", &settings.outside_requests, |row| {
+        row.details.outside_requests = true;
+    });
+    mark("only_reads", &settings.only_reads, |row| {
+        row.details.only_reads = true;
+    });
     let space = match settings.space.as_deref().unwrap_or("numbers") {
         "numbers" => Space::Numbers,
         "names" => Space::Names,
