@@ -22,6 +22,8 @@ test: setup-test ## run `cargo test`, the lints, and the tests for C, C++, Pytho
 	$(CARGO) fmt --all --check
 	! grep -rL "do not edit" $(C_AND_PYTHON) | LC_ALL=C.UTF-8 xargs grep -nE '^.{101}'
 	$(CARGO) clippy -q --workspace --all-targets --all-features -- -D warnings
+	@# --all-targets omits the suites that have `test = false`.
+	$(CARGO) clippy -q --workspace --test '*' --all-features -- -D warnings
 	RUSTDOCFLAGS="-D warnings" $(CARGO) doc -q --workspace --no-deps --all-features
 	$(TEST)
 	$(TEST) $(TEST_SUITES:%=--test=%)
