@@ -64,8 +64,11 @@ struct Panel<'a> {
 
 impl<'a> Panel<'a> {
     fn new(tables: &'a [&'a Measurement], mode: Mode) -> Self {
-        let times = tables.iter().flat_map(|table| &table.times);
-        let slowest = times.flat_map(|(_, times)| *times).fold(1.0, f64::max);
+        let times = tables.iter().flat_map(|table| {
+            let both = move |name| MODES.map(|(mode, _)| table.time(name, mode));
+            table.implementations().flat_map(both).flatten()
+        });
+        let slowest = times.fold(1.0, f64::max);
         let step = (slowest / MAX_GRID_LINES / 5.0).ceil() * 5.0;
         let limit = (slowest / step).ceil() * step;
         Panel {

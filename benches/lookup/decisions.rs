@@ -7,7 +7,8 @@ use derrno::codes::{dqlite, fauna, fluss, jetstream, sqlite, zookeeper};
 use derrno::{Code, Domain, Operation, Row, Verdict};
 
 use crate::measure::{Bench, CALLS, Case, Group, Implementation, Lookup, Mode, lookup};
-use crate::mix::Mix;
+use crate::mix::{Line, Mix};
+use crate::program::PASSES;
 use crate::tables::rows;
 use crate::{full_verdict, generated, one_question};
 
@@ -16,6 +17,9 @@ pub(crate) const ONE_QUESTION: &str = "one question";
 
 /// The request for which the functions in [`one_question`] are written.
 const OPERATION: Operation = Operation::IDEMPOTENT.new_session();
+
+/// The state of a working ZooKeeper handle.
+const CONNECTED: i32 = 3;
 
 #[inline(always)]
 fn decide(verdict: Verdict) -> u32 {
@@ -77,13 +81,35 @@ fn failures(domain: Domain) -> impl Iterator<Item = Row> {
     rows(domain).filter(|row| !row.verdict().is_ok())
 }
 
-pub(crate) fn run(bench: &mut Bench) {
+/// Returns what a client would report for a line of the user's mix.
+fn from_line(line: Line) -> Error {
+    let (status, row) = (line.status, line.status.row());
+    let http_status = match status.context_number() {
+        status @ 400.. => status,
+        _ => row.map_or(0, |row| row.http_status()),
+    };
+    let message = line.message.or(row.map(|row| row.text()));
+    let (detail, text) = match line.adapter() {
+        Domain::ZOOKEEPER => (CONNECTED, None),
+        Domain::FAUNA => (http_status.into(), status.name()),
+        _ => (http_status.into(), message),
+    };
+    error(status.code(), detail, text.unwrap_or_default())
+}
+
+/// The benchmark, and the user's mix if it replaces the built-in ones.
+struct Run<'a> {
+    bench: &'a mut Bench,
+    own: Option<&'a Mix<Line>>,
+}
+
+pub(crate) fn run(bench: &mut Bench, own: Option<&Mix<Line>>) {
     for system in [dqlite, jetstream, zookeeper, fluss, fauna] {
-        system(bench);
+        system(&mut Run { bench, own });
     }
 }
 
-fn dqlite(bench: &mut Bench) {
+fn dqlite(run: &mut Run<'_>) {
     let own = failures(Domain::DQLITE).chain(failures(Domain::SQLITE));
     // dqlite's C client cannot tell a failure with the number 0 from a broken connection.
     let own = own.filter(|row| row.native() != 0).map(from_row);
@@ -96,7 +122,7 @@ fn dqlite(bench: &mut Bench) {
     });
     let raft = failures(Domain::RAFT).map(|row| error(sqlite::ERROR, 0, row.text()));
     compare(
-        bench,
+        run,
         Domain::DQLITE,
         own.chain(raft).collect(),
         [
@@ -116,9 +142,9 @@ fn dqlite(bench: &mut Bench) {
     );
 }
 
-fn jetstream(bench: &mut Bench) {
+fn jetstream(run: &mut Run<'_>) {
     compare(
-        bench,
+        run,
         Domain::JETSTREAM,
         failures(Domain::JETSTREAM).map(from_row).collect(),
         [
@@ -142,13 +168,13 @@ fn jetstream(bench: &mut Bench) {
     );
 }
 
-fn zookeeper(bench: &mut Bench) {
-    let (connected, expired, auth_failed) = (3, -112, -113);
-    let alive = |code| error(code, connected, "");
+fn zookeeper(run: &mut Run<'_>) {
+    let (expired, auth_failed) = (-112, -113);
+    let alive = |code| error(code, CONNECTED, "");
     let dead = [expired, auth_failed].map(|state| error(zookeeper::CONNECTIONLOSS, state, ""));
     let codes = failures(Domain::ZOOKEEPER).map(|row| row.status().code());
     compare(
-        bench,
+        run,
         Domain::ZOOKEEPER,
         codes.map(alive).chain(dead).collect(),
         [
@@ -165,9 +191,9 @@ fn zookeeper(bench: &mut Bench) {
     );
 }
 
-fn fluss(bench: &mut Bench) {
+fn fluss(run: &mut Run<'_>) {
     compare(
-        bench,
+        run,
         Domain::FLUSS,
         failures(Domain::FLUSS).map(from_row).collect(),
         [
@@ -183,14 +209,14 @@ fn fluss(bench: &mut Bench) {
     );
 }
 
-fn fauna(bench: &mut Bench) {
+fn fauna(run: &mut Run<'_>) {
     let named = |name, status: u16| error(Code::new(Domain::FAUNA, 0), status.into(), name);
     let errors = failures(Domain::FAUNA).flat_map(|row| {
         let names = row.aliases().chain([row.name()]);
         Vec::from_iter(names.map(|name| named(name, row.http_status())))
     });
     compare(
-        bench,
+        run,
         Domain::FAUNA,
         errors.collect(),
         [
@@ -208,18 +234,51 @@ fn fauna(bench: &mut Bench) {
 
 /// Measures one system. `common` has the errors that dominate the skewed mix.
 fn compare(
-    bench: &mut Bench,
+    run: &mut Run<'_>,
     domain: Domain,
     errors: BTreeSet<Error>,
     common: [Error; 3],
     contest: &Contest<'_>,
 ) {
     let [derrno, full_verdict, one_question] = contest.decisions;
+    let mut all: Vec<Implementation<'_, &Error>> = vec![
+        ("derrno", derrno),
+        (FULL_VERDICT, full_verdict),
+        (ONE_QUESTION, one_question),
+    ];
+    let case = Case {
+        group: Group::Decision,
+        table: domain.name(),
+        size: errors.len(),
+    };
+    if let Some(own) = run.own {
+        let report = |line: Line| (line.adapter() == domain).then(|| from_line(line));
+        let errors: BTreeSet<_> = own.keys().filter_map(report).collect();
+        if let Some(mix) = own.filter_map(|line| errors.get(&report(line)?)) {
+            // The rivals were written for the messages in the tables.
+            all.retain(|(_, rival)| errors.iter().all(|e| rival.answer(e) == derrno.answer(e)));
+            measure(run.bench, case, &mix, &all);
+        }
+        return;
+    }
+    let keys = Vec::from_iter(&errors);
+    let mixes = [Mix::uniform(&keys), Mix::skewed(&keys, common.each_ref())];
+    if mixes.iter().any(|mix| run.bench.checks(case, mix.name)) {
+        check(domain, &errors, contest);
+    }
+    for mix in &mixes {
+        measure(run.bench, case, mix, &all);
+    }
+}
+
+/// Panics if a rival disagrees with derrno.
+fn check(domain: Domain, errors: &BTreeSet<Error>, contest: &Contest<'_>) {
+    let [derrno, _, one_question] = contest.decisions;
     let same_verdict = |error: &Error| {
         let [expected, actual] = (contest.verdicts)(error);
         assert_eq!(expected, actual, "full_verdict::{domain}: {error:?}");
     };
-    for_each_combination(&errors, &|error| {
+    for_each_combination(errors, &|error| {
         same_verdict(error);
         let agree = derrno.answer(error) == one_question.answer(error);
         assert!(
@@ -227,52 +286,38 @@ fn compare(
             "one_question::{domain} and derrno differ for {error:?}"
         );
     });
-    for error in &errors {
+    for error in errors {
         mutations(&error.text).for_each(|text| same_verdict(&Error { text, ..*error }));
-    }
-    let errors: Vec<_> = errors.iter().collect();
-    let case = Case {
-        group: Group::Decision,
-        table: domain.name(),
-        size: errors.len(),
-    };
-    for mix in [
-        Mix::uniform(&errors),
-        Mix::skewed(&errors, common.each_ref()),
-    ] {
-        let all: [Implementation<'_, &Error>; _] = [
-            ("derrno", derrno),
-            (FULL_VERDICT, full_verdict),
-            (ONE_QUESTION, one_question),
-        ];
-        if bench.compare(case, &mix, &all) && !bench.programs.is_empty() {
-            let calls = mix.draw(CALLS);
-            run_programs(
-                bench,
-                &errors,
-                &calls,
-                derrno.pass(Mode::Throughput, &calls),
-            );
-        }
     }
 }
 
-/// Adds the times of the other languages to the last result. `errors` is sorted.
-fn run_programs(bench: &mut Bench, errors: &[&Error], calls: &[&Error], retries: u32) {
-    let result = bench.results.last_mut().expect("a case was measured");
-    let Case { table, size, .. } = result.case;
-    let mut input = format!("{table} {size} {} {}\n", calls.len(), bench.rounds);
-    for error in errors {
+/// Measures one round in Rust and in the other languages. derrno is the first of `all`.
+fn measure<'e>(
+    bench: &mut Bench,
+    case: Case,
+    mix: &Mix<&'e Error>,
+    all: &[Implementation<'_, &'e Error>],
+) {
+    let timed = bench.compare(case, mix, all);
+    let Some(index) = timed.filter(|_| !bench.programs.is_empty()) else {
+        return;
+    };
+    let (errors, calls) = (
+        Vec::from_iter(BTreeSet::from_iter(mix.keys())),
+        mix.draw(CALLS),
+    );
+    let mut input = format!("{} {} {CALLS} {PASSES}\n", case.table, errors.len());
+    for error in &errors {
         input += &format!("{} {} {}\n", error.number, error.detail, error.text);
     }
-    for call in calls {
+    for call in &calls {
         input += &format!("{}\n", errors.partition_point(|error| error < call));
     }
+    let retries = all[0].1.pass(Mode::Throughput, &calls);
     for program in &bench.programs {
-        let time = program.time(&input, retries);
-        result
-            .times
-            .extend(time.map(|time| (program.name, [time; 2])));
+        if let Some(time) = program.time(&input, retries) {
+            bench.results[index].record(program.name, [time; 2]);
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Debug;
 use std::hint::black_box;
-use std::io::IsTerminal;
+use std::time::Instant;
 
 use rustix::time::{ClockId, clock_gettime};
 
@@ -11,6 +11,13 @@ use crate::program::Program;
 
 /// The number of calls per pass, which is too many for the branch predictor to learn their order.
 pub(crate) const CALLS: usize = 1 << 18;
+
+/// The number of calls that a round times one by one, if the caches are cold.
+const COLD_CALLS: usize = 4;
+
+/// More than the caches of one core hold on current CPUs.
+const EVICTED_BYTES: usize = 64 << 20;
+const CACHE_LINE: usize = 64;
 
 /// The name of the lower bound, which is measured with every case.
 pub(crate) const FLOOR: &str = "array load";
@@ -107,87 +114,173 @@ pub(crate) struct Case {
     pub(crate) size: usize,
 }
 
-pub(crate) struct Measurement {
-    pub(crate) case: Case,
-    pub(crate) mix: &'static str,
-    /// Each implementation's nanoseconds per call, indexed by [`Mode`].
-    pub(crate) times: Vec<(&'static str, [f64; 2])>,
-}
-
-impl Measurement {
-    pub(crate) fn time(&self, implementation: &str, mode: Mode) -> Option<f64> {
-        let found = self.times.iter().find(|(name, _)| *name == implementation);
-        found.map(|(_, times)| times[mode as usize])
+impl Case {
+    fn name(self, mix: &str) -> String {
+        format!("{}/{}/{mix}", self.group.name(), self.table)
     }
 }
 
+pub(crate) struct Measurement {
+    pub(crate) case: Case,
+    pub(crate) mix: &'static str,
+    /// Each implementation's nanoseconds per call in each round, indexed by [`Mode`].
+    pub(crate) rounds: Vec<(&'static str, Vec<[f64; 2]>)>,
+}
+
+impl Measurement {
+    pub(crate) fn name(&self) -> String {
+        self.case.name(self.mix)
+    }
+
+    pub(crate) fn implementations(&self) -> impl Iterator<Item = &'static str> {
+        self.rounds.iter().map(|(name, _)| *name)
+    }
+
+    /// Adds the times of one round.
+    pub(crate) fn record(&mut self, implementation: &'static str, times: [f64; 2]) {
+        let mut all = self.rounds.iter_mut();
+        match all.find(|(name, _)| *name == implementation) {
+            Some((_, rounds)) => rounds.push(times),
+            None => self.rounds.push((implementation, vec![times])),
+        }
+    }
+
+    /// Returns the times of all rounds, fastest first.
+    fn sorted(&self, implementation: &str, mode: Mode) -> Option<Vec<f64>> {
+        let mut all = self.rounds.iter();
+        let (_, rounds) = all.find(|(name, _)| *name == implementation)?;
+        let mut times = Vec::from_iter(rounds.iter().map(|times| times[mode as usize]));
+        times.sort_by(f64::total_cmp);
+        Some(times)
+    }
+
+    /// Returns the fastest round, which is the most repeatable, because noise only adds time.
+    pub(crate) fn time(&self, implementation: &str, mode: Mode) -> Option<f64> {
+        Some(self.sorted(implementation, mode)?[0])
+    }
+
+    /// Returns the percentage by which the median round is slower than the fastest.
+    pub(crate) fn spread(&self, implementation: &str, mode: Mode) -> Option<f64> {
+        let times = self.sorted(implementation, mode)?;
+        Some(percent_above(times[times.len() / 2], times[0]))
+    }
+}
+
+fn percent_above(time: f64, fastest: f64) -> f64 {
+    (time / fastest - 1.0) * 100.0
+}
+
+/// Returns the percentage by which the floor differs between cases. It does the same work in all of
+/// them, so a difference means that the machine changed speed.
+pub(crate) fn drift(results: &[Measurement]) -> f64 {
+    let drifts = MODES.map(|(mode, _)| {
+        let floors = || results.iter().filter_map(|result| result.time(FLOOR, mode));
+        percent_above(
+            floors().fold(0.0, f64::max),
+            floors().fold(f64::INFINITY, f64::min),
+        )
+    });
+    drifts.into_iter().fold(0.0, f64::max)
+}
+
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(crate) enum Task {
+    /// Time many calls in a row.
+    #[default]
+    Warm,
+    /// Time single calls, each after the caches were emptied.
+    Cold,
+    /// Only collect the cases.
+    List,
+}
+
+/// Each round visits all cases, so that a change in the machine's speed affects them alike.
 pub(crate) struct Bench {
     /// A case runs if its name contains all of these.
     pub(crate) words: Vec<String>,
-    pub(crate) rounds: usize,
+    pub(crate) task: Task,
+    pub(crate) is_first_round: bool,
     pub(crate) programs: Vec<Program>,
     pub(crate) results: Vec<Measurement>,
 }
 
 impl Bench {
-    /// Measures a case, or returns `false` if it is not selected. Panics if the implementations
-    /// disagree about any key of the mix.
+    fn selects(&self, case: Case, mix: &str) -> bool {
+        let name = case.name(mix);
+        self.words.iter().all(|word| name.contains(word))
+    }
+
+    /// Returns whether this round must check that the implementations of a case agree.
+    pub(crate) fn checks(&self, case: Case, mix: &str) -> bool {
+        self.is_first_round && self.task != Task::List && self.selects(case, mix)
+    }
+
+    /// Measures one round of a case, and returns its index in `results` if it was timed. Panics if
+    /// the implementations disagree about any key of the mix.
     pub(crate) fn compare<K: Copy + Debug>(
         &mut self,
         case: Case,
         mix: &Mix<K>,
         implementations: &[Implementation<'_, K>],
-    ) -> bool {
-        let name = format!("{}/{}/{}", case.group.name(), case.table, mix.name);
-        if !self.words.iter().all(|word| name.contains(word)) {
-            return false;
+    ) -> Option<usize> {
+        if !self.selects(case, mix.name) {
+            return None;
         }
-        if std::io::stderr().is_terminal() {
-            eprintln!("measuring {name}");
-        }
+        let name = case.name(mix.name);
         let (first, reference) = implementations[0];
         for (other, lookup) in implementations {
-            let wrong = (mix.keys()).find(|key| lookup.answer(*key) != reference.answer(*key));
-            assert!(
-                wrong.is_none(),
-                "{name}: {other} and {first} differ for {wrong:?}"
-            );
+            let mut keys = mix.keys().take_while(|_| self.checks(case, mix.name));
+            if let Some(key) = keys.find(|key| lookup.answer(*key) != reference.answer(*key)) {
+                panic!("{name}: {other} and {first} differ for {key:?}");
+            }
         }
-        let times = best_times(implementations, &mix.draw(CALLS), self.rounds);
-        let floor = (case.group != Group::Decision).then_some(FLOOR);
-        let names = implementations.iter().map(|(name, _)| *name).chain(floor);
-        self.results.push(Measurement {
-            case,
-            mix: mix.name,
-            times: names.zip(times).collect(),
-        });
-        true
+        if self.is_first_round {
+            let (mix, rounds) = (mix.name, Vec::new());
+            self.results.push(Measurement { case, mix, rounds });
+        }
+        if self.task == Task::List {
+            return None;
+        }
+        let index = self.results.iter().position(|one| one.name() == name)?;
+        let keys = mix.draw(CALLS);
+        for (name, lookup) in implementations {
+            self.results[index].record(name, time(self.task, *lookup, &keys));
+        }
+        let array = black_box([0; 256]);
+        let floor = lookup!(|index: u8| array[usize::from(index)]);
+        let indexes: Vec<u8> = (0..=u8::MAX).cycle().take(CALLS).collect();
+        self.results[index].record(FLOOR, time(self.task, floor, &indexes));
+        Some(index)
     }
 }
 
-/// Returns the times of the implementations, followed by those of the floor.
-fn best_times<K>(all: &[Implementation<'_, K>], keys: &[K], rounds: usize) -> Vec<[f64; 2]> {
-    let array = black_box([0; 256]);
-    let floor = lookup!(|index: u8| array[usize::from(index)]);
-    let indexes: Vec<u8> = (0..=u8::MAX).cycle().take(keys.len()).collect();
-    // Each round runs every implementation once, so that noise affects all of them alike.
-    // Noise only ever adds time, so the fastest round is the most repeatable.
-    let mut best = vec![[f64::INFINITY; 2]; all.len() + 1];
-    for _ in 0..rounds {
-        let times = all.iter().map(|(_, lookup)| time(*lookup, keys));
-        for (best, times) in best.iter_mut().zip(times.chain([time(floor, &indexes)])) {
-            *best = std::array::from_fn(|mode| best[mode].min(times[mode]));
-        }
+fn time<K>(task: Task, lookup: &dyn Lookup<K>, keys: &[K]) -> [f64; 2] {
+    if task == Task::Cold {
+        // A single call has nothing to overlap with, so the modes do not differ.
+        return [cold_time(lookup, &keys[..COLD_CALLS]); 2];
     }
-    best
-}
-
-fn time<K>(lookup: &dyn Lookup<K>, keys: &[K]) -> [f64; 2] {
     MODES.map(|(mode, _)| {
         let start = cpu_nanoseconds();
         black_box(lookup.pass(mode, black_box(keys)));
         (cpu_nanoseconds() - start) / keys.len() as f64
     })
+}
+
+/// Uses the wall clock, because reading the CPU time is a system call that takes as long as the
+/// lookup.
+fn cold_time<K>(lookup: &dyn Lookup<K>, keys: &[K]) -> f64 {
+    let mut other_work = vec![0u8; EVICTED_BYTES];
+    let call = |key| {
+        for byte in other_work.iter_mut().step_by(CACHE_LINE) {
+            *byte += 1;
+        }
+        black_box(&mut other_work);
+        black_box(Instant::now().elapsed()); // the clock itself must not be cold
+        let start = Instant::now();
+        black_box(lookup.pass(Mode::Throughput, black_box(key)));
+        start.elapsed().as_nanos() as f64
+    };
+    keys.chunks(1).map(call).sum::<f64>() / keys.len() as f64
 }
 
 /// Returns the thread's CPU time. On a busy machine, wall-clock time would penalize passes longer

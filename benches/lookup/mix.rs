@@ -3,7 +3,7 @@
 use std::num::NonZeroU64;
 use std::path::Path;
 
-use derrno::{Status, Table};
+use derrno::{Domain, Status, Table};
 use fastrand::Rng;
 
 /// Every run uses the same keys in the same order.
@@ -54,6 +54,13 @@ impl<K: Copy> Mix<K> {
         )
     }
 
+    /// Returns the part of the mix for which `convert` returns a key, or `None` if it is empty.
+    pub(crate) fn filter_map<T: Copy>(&self, convert: impl Fn(K) -> Option<T>) -> Option<Mix<T>> {
+        let weights = self.weights.iter();
+        let weights = weights.filter_map(|&(key, weight)| Some((convert(key)?, weight)));
+        Some(Mix::new(self.name, weights)).filter(|mix| !mix.weights.is_empty())
+    }
+
     pub(crate) fn keys(&self) -> impl Iterator<Item = K> {
         self.weights.iter().map(|(key, _)| *key)
     }
@@ -79,8 +86,25 @@ fn spread<K: Copy>(keys: &[K], share: f64) -> impl Iterator<Item = (K, f64)> {
         .map(move |key| (*key, share / keys.len() as f64))
 }
 
+/// An error in a user's mix.
+#[derive(Clone, Copy)]
+pub(crate) struct Line {
+    pub(crate) status: Status,
+    pub(crate) message: Option<&'static str>,
+}
+
+impl Line {
+    /// Returns the domain of the adapter that receives the error. dqlite passes SQLite's codes on.
+    pub(crate) fn adapter(self) -> Domain {
+        match self.status.table_domain() {
+            Domain::SQLITE => Domain::DQLITE,
+            domain => domain,
+        }
+    }
+}
+
 /// Reads a user's mix. The format is that of `sort | uniq -c`, and the counts are optional.
-pub(crate) fn read(path: &Path) -> Result<Mix<Status>, String> {
+pub(crate) fn read(path: &Path) -> Result<Mix<Line>, String> {
     let file = path.display();
     let text = std::fs::read_to_string(path).map_err(|error| format!("{file}: {error}"))?;
     let mut weights = Vec::new();
@@ -97,7 +121,11 @@ pub(crate) fn read(path: &Path) -> Result<Mix<Status>, String> {
     Ok(Mix::new("your mix", weights))
 }
 
-fn parse(line: &str) -> Result<(Status, f64), String> {
+fn parse(line: &str) -> Result<(Line, f64), String> {
+    let (line, message) = match line.split_once('|') {
+        Some((line, message)) => (line.trim_end(), Some(&*message.trim().to_owned().leak())),
+        None => (line, None),
+    };
     // A name can contain spaces, but only after the colon.
     let (count, code) = match line.split_once(char::is_whitespace) {
         Some((count, code)) if !count.contains(':') => (count, code),
@@ -108,5 +136,10 @@ fn parse(line: &str) -> Result<(Status, f64), String> {
     let count: NonZeroU64 = count
         .parse()
         .or(Err("the count must be a positive integer"))?;
-    Ok((status, count.get() as f64))
+    let line = Line { status, message };
+    let reads_messages = [Domain::DQLITE, Domain::JETSTREAM, Domain::FLUSS];
+    if message.is_some() && !reads_messages.contains(&line.adapter()) {
+        return Err("only a dqlite, sqlite, jetstream or fluss code can have a message".into());
+    }
+    Ok((line, count.get() as f64))
 }

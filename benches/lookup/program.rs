@@ -1,12 +1,15 @@
 //! Times the decision in a program that is written in another language.
 //!
-//! The program reads the line `SYSTEM ERRORS CALLS ROUNDS`, one line `NUMBER DETAIL TEXT` for each
-//! error, and the index of an error for each call. It prints the number of retries in a round, and
-//! the nanoseconds per call in the fastest round. It prints nothing for a system that it lacks.
+//! The program reads the line `SYSTEM ERRORS CALLS PASSES`, one line `NUMBER DETAIL TEXT` for each
+//! error, and the index of an error for each call. It prints the number of retries in a pass, and
+//! the nanoseconds per call in the fastest pass. It prints nothing for a system that it lacks.
 
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
+
+/// A program starts anew in each of our rounds, so its first pass only warms it up.
+pub(crate) const PASSES: usize = 2;
 
 pub(crate) struct Program {
     pub(crate) name: &'static str,

@@ -3,7 +3,7 @@
 use serde_json::{Map, json};
 
 use crate::decisions::{FULL_VERDICT, ONE_QUESTION};
-use crate::measure::{FLOOR, Group, Measurement, Mode};
+use crate::measure::{FLOOR, Group, Measurement, Mode, Task, drift};
 
 /// Times within this factor of the best one count as a tie.
 const TIE: f64 = 1.05;
@@ -16,7 +16,7 @@ pub(crate) fn page(results: &[Measurement]) -> String {
          `make bench OPTIONS='--save benches'` wrote this page; do not edit it.\n\
          [The tutorial](../docs/BENCHMARKS.md) explains the rows, the columns and the method.\n\n{}",
         summary(results),
-        markdown(results)
+        markdown(results, Task::Warm)
     )
 }
 
@@ -69,12 +69,15 @@ fn summary(results: &[Measurement]) -> String {
     )
 }
 
-pub(crate) fn markdown(results: &[Measurement]) -> String {
+pub(crate) fn markdown(results: &[Measurement], task: Task) -> String {
     let mut text = format!(
         "Times are in nanoseconds per call, so lower is better. The best in each row is bold,\n\
          as is any within {:.0}% of it. The array load is the floor, and does not compete.\n\
+         Each time is the fastest round. The spread says how much slower the median round was, in the\n\
+         row's least steady column. The floor differs by {:.0}% between the cases.\n\
          Measured on {}.\n",
         (TIE - 1.0) * 100.0,
+        drift(results),
         machine()
     );
     for group in results.chunk_by(|a, b| a.case.group == b.case.group) {
@@ -83,7 +86,11 @@ pub(crate) fn markdown(results: &[Measurement]) -> String {
             Group::Number => "\n## From a number to its verdict\n",
             Group::Name => "\n## From a name to its code\n",
         };
-        for &(mode, title) in group[0].case.group.modes() {
+        let modes = match task {
+            Task::Cold => &[(Mode::Throughput, "Cold caches")],
+            _ => group[0].case.group.modes(),
+        };
+        for &(mode, title) in modes {
             text += &format!("\n{}", table(group, mode, title));
         }
     }
@@ -91,9 +98,16 @@ pub(crate) fn markdown(results: &[Measurement]) -> String {
 }
 
 fn table(results: &[Measurement], mode: Mode, title: &str) -> String {
-    // The first case of a group has all of the group's implementations.
-    let columns = || results[0].times.iter().map(|(name, _)| *name);
+    let mut names = Vec::new();
+    for name in results.iter().flat_map(Measurement::implementations) {
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    names.sort_by_key(|name| *name == FLOOR);
+    let columns = || names.iter().copied();
     let headings = [title, "size"].into_iter().chain(columns());
+    let headings = headings.chain(["spread"]);
     let mut rows: Vec<Vec<_>> = vec![headings.map(String::from).collect()];
     for result in results {
         let rivals = columns().filter(|name| *name != FLOOR);
@@ -106,6 +120,8 @@ fn table(results: &[Measurement], mode: Mode, title: &str) -> String {
             Some(time) => format!("{time:.1}  "),
             None => String::new(),
         }));
+        let spreads = columns().filter_map(|name| result.spread(name, mode));
+        row.push(format!("{:.0}%", spreads.fold(0.0, f64::max)));
         rows.push(row);
     }
     align(rows)
@@ -130,24 +146,30 @@ fn align(mut rows: Vec<Vec<String>>) -> String {
 }
 
 pub(crate) fn json(results: &[Measurement]) -> String {
+    let round = |figure: f64| (figure * 100.0).round() / 100.0;
     let case = |result: &Measurement| {
-        let times = |mode: Mode| -> Map<_, _> {
-            let round = |times: &[f64; 2]| json!((times[mode as usize] * 100.0).round() / 100.0);
-            let all = result.times.iter();
-            all.map(|(name, times)| (name.to_string(), round(times)))
+        let each = |figure: fn(&Measurement, &str, Mode) -> Option<f64>, mode| -> Map<_, _> {
+            let rounded = |name| figure(result, name, mode).map(round);
+            let all = result.implementations();
+            all.map(|name| (name.to_owned(), json!(rounded(name))))
                 .collect()
         };
+        let has_latency = result.case.group != Group::Decision;
         json!({
             "group": result.case.group.name(),
             "table": result.case.table,
             "size": result.case.size,
             "mix": result.mix,
-            "throughput_ns": times(Mode::Throughput),
-            "latency_ns": (result.case.group != Group::Decision).then(|| times(Mode::Latency)),
+            "throughput_ns": each(Measurement::time, Mode::Throughput),
+            "latency_ns": has_latency.then(|| each(Measurement::time, Mode::Latency)),
+            "throughput_spread_percent": each(Measurement::spread, Mode::Throughput),
+            "latency_spread_percent": has_latency.then(|| each(Measurement::spread, Mode::Latency)),
         })
     };
     let cases: Vec<_> = results.iter().map(case).collect();
-    format!("{:#}", json!({ "machine": machine(), "cases": cases }))
+    let drift = round(drift(results));
+    let all = json!({ "machine": machine(), "drift_percent": drift, "cases": cases });
+    format!("{all:#}")
 }
 
 /// Describes the CPU, the operating system and the compiler.

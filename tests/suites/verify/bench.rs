@@ -4,6 +4,7 @@
 use std::process::Command;
 
 use derrno_tests::workspace::{read, root, scratch, stdout, tool};
+use serde_json::{Value, json};
 
 fn bench(arguments: &str) -> Command {
     let mut cargo = Command::new(env!("CARGO"));
@@ -28,7 +29,9 @@ fn all_implementations_agree_and_the_results_list_every_case() {
     make.current_dir(root(""))
         .args(["-s", "-o", "lib", "bench"]);
     make.arg(format!("VENDOR={} vendor", tool().display()));
-    stdout(make.arg(format!("OPTIONS=--rounds 1 --save {}", out.display())));
+    let any_drift = u32::MAX;
+    let options = format!("OPTIONS=--rounds 1 --max-drift {any_drift} --save");
+    stdout(make.arg(format!("{options} {}", out.display())));
     let saved = |name| std::fs::read_to_string(out.join(name)).expect("the file was saved");
     let cases = |page: String| -> Vec<String> {
         let labels = page.lines().filter_map(|line| line.split('|').nth(1));
@@ -49,9 +52,42 @@ fn all_implementations_agree_and_the_results_list_every_case() {
 fn a_mix_from_a_file_is_reported_as_json() {
     assert!(read("docs/BENCHMARKS.md").contains(&read("benches/mix.txt")));
     let json = stdout(&mut bench("--mix benches/mix.txt --json"));
-    for key in ["your mix", "throughput_ns", "latency_ns"] {
-        assert_eq!(json.matches(&format!("\"{key}\"")).count(), 1, "{json}");
+    let json: Value = serde_json::from_str(&json).expect("it is JSON");
+    let cases = json["cases"].as_array().expect("an array");
+    let tables = Value::from_iter(cases.iter().map(|case| case["table"].clone()));
+    let expected = json!(["dqlite", "jetstream", "zookeeper", "fauna", "all"]);
+    assert_eq!(tables, expected);
+    for case in cases {
+        assert!(case["throughput_ns"]["derrno"].is_number(), "{case}");
+        assert_eq!(case["throughput_spread_percent"]["derrno"], 0.0);
     }
+}
+
+/// derrno ignores the case of a message and its rivals do not, which shows that they received it.
+#[test]
+fn a_rival_is_left_out_if_a_message_makes_it_disagree() {
+    let file = scratch("bench-message").join("mix");
+    for (message, has_rivals) in [("raft: not leader", true), ("RAFT: NOT LEADER", false)] {
+        std::fs::write(&file, format!("jetstream:10041 | {message}")).expect("it is writable");
+        let table = stdout(bench("decision --cold --mix").arg(&file));
+        assert_eq!(table.contains("one question"), has_rivals, "{table}");
+    }
+}
+
+#[test]
+fn the_cases_can_be_listed() {
+    assert_eq!(
+        stdout(&mut bench("--list fauna skewed")).trim(),
+        "decision/fauna/skewed: benchmark\nname/fauna/skewed: benchmark"
+    );
+}
+
+/// The floors of dozens of cases are never all equal.
+#[test]
+fn a_run_whose_floor_drifts_is_not_saved() {
+    let out = scratch("bench-drift").join("results");
+    assert_fails(bench("--max-drift 0 --save").arg(&out), "floor drifted");
+    assert!(!out.exists());
 }
 
 #[test]
@@ -62,6 +98,7 @@ fn bad_input_is_rejected() {
         ("fauna:time out\n\n3 fluss:X\n", "mix:3: `3 fluss:X`"),
         ("0 fluss:1", "positive integer"),
         ("0x0081:1", "not built in"),
+        ("zookeeper:-4 | lost", "can have a message"),
     ] {
         std::fs::write(&file, text).expect("the directory is writable");
         assert_fails(bench("--mix").arg(&file), expected);
@@ -74,6 +111,9 @@ fn bad_input_is_rejected() {
         ("--jsno", "unknown option"),
         ("fluss fauna", "no case matches"),
         ("--save target fluss", "runs all cases"),
+        ("--save target --cold", "runs all cases"),
+        ("--max-drift -1", "requires a percentage"),
+        ("--cold --program a=b", "cannot be used with --program"),
     ] {
         assert_fails(&mut bench(arguments), expected);
     }
