@@ -20,7 +20,7 @@
 // write with acks 0 or 1
 #define DERRNO_FLUSS_CONTEXT_ACKS_LEADER DERRNO_CONTEXT_(DERRNO_DOMAIN_FLUSS, 2)
 
-// Codes of fluss: apache/fluss Errors.java 545c55390 (1.0-SNAPSHOT); pyfluss and fluss-rs 1.0.0.
+// Codes of fluss: apache/fluss Errors.java 545c55390 (1.0-SNAPSHOT); fluss-client, pyfluss and fluss-rs 1.0.0.
 #define DERRNO_FLUSS_CLIENT_ERROR (-2)
 #define DERRNO_FLUSS_UNKNOWN_SERVER_ERROR (-1)
 #define DERRNO_FLUSS_NONE 0
@@ -97,33 +97,35 @@
 #define DERRNO_FLUSS_INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY 71
 #define DERRNO_FLUSS_STORAGE_BACKPRESSURE_EXCEPTION 72
 #define DERRNO_FLUSS_HISTORICAL_PARTITION_THROTTLED 73
+#define DERRNO_FLUSS_INVALID_BUCKET_ROUTING 74
 
 // BEGIN lookup
 #include <derrno/lookup.h>
 
 // Returns the verdict for a number in the fluss domain, using an inline lookup.
 static inline derrno_verdict derrno_fluss_classify(int32_t native) {
-    static const uint32_t dense[77] = {
+    static const uint32_t dense[78] = {
         0x0001a801u, 0x0003a825u, 0x00000000u, 0x0032631bu, 0x0103a707u, 0x0003a223u, 0x0003560bu,
         0x0003960du, 0x0003660cu, 0x0103660bu, 0x0003560cu, 0x0103630bu, 0x0004a322u, 0x0004a222u,
         0x00056316u, 0x00039604u, 0x0103a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
         0x00035603u, 0x00039602u, 0x0003630bu, 0x0005650fu, 0x0005a812u, 0x0005a312u, 0x0003621du,
         0x0004a322u, 0x00055511u, 0x0005b219u, 0x0105a219u, 0x00039708u, 0x0043a413u, 0x00033013u,
-        0x0043a414u, 0x00039602u, 0x00039602u, 0x0003560bu, 0x00039602u, 0x00039603u, 0x00039602u,
+        0x0043a414u, 0x00039602u, 0x00039602u, 0x0103660bu, 0x00039602u, 0x00039603u, 0x00039602u,
         0x00039707u, 0x0003560bu, 0x0003660cu, 0x00039602u, 0x01056317u, 0x00039720u, 0x0103a708u,
         0x00039707u, 0x0103a709u, 0x00039720u, 0x00059812u, 0x00035208u, 0x00039702u, 0x0003560bu,
         0x0003560cu, 0x0005a60du, 0x00039602u, 0x0103a707u, 0x0003560bu, 0x0003560cu, 0x0003560bu,
         0x0005a60du, 0x0005960du, 0x00039602u, 0x00039602u, 0x00055316u, 0x00139514u, 0x00139514u,
-        0x00039602u, 0x0003521fu, 0x0104a221u, 0x00059721u, 0x0104221fu, 0x0003521fu, 0x8000a801u,
+        0x00039602u, 0x0003521fu, 0x0104a221u, 0x00059721u, 0x0104221fu, 0x0103621fu, 0x00536415u,
+        0x8000a801u,
     };
     static const struct derrno_index_ table = {
-        dense, DERRNO_NULL_, -2, -1, 0x00000000u, 76, 0, 0};
+        dense, DERRNO_NULL_, -2, -1, 0x00000000u, 77, 0, 0};
     return derrno_dense_(&table, native);
 }
 
 // Returns the verdict for a number in the fluss_java domain, using an inline lookup.
 static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
-    static const uint32_t dense[105] = {
+    static const uint32_t dense[107] = {
         0x0003a801u, 0x00019221u, 0x00059812u, 0x00045823u, 0x0004d823u, 0x0032631bu, 0x0003570bu,
         0x0001a801u, 0x0003a801u, 0x00019602u, 0x0003a801u, 0x00039702u, 0x0004a803u, 0x00039602u,
         0x00036315u, 0x0003a603u, 0x00039602u, 0x00035315u, 0x00049822u, 0x0004a822u, 0x00049803u,
@@ -133,15 +135,16 @@ static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
         0x00056316u, 0x00039604u, 0x0103a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
         0x00035603u, 0x00039602u, 0x0003630bu, 0x0005650fu, 0x0005a812u, 0x0005a312u, 0x0003621du,
         0x0004a322u, 0x00055511u, 0x0005b219u, 0x0105a219u, 0x00039708u, 0x0043a413u, 0x00033013u,
-        0x0043a414u, 0x00039602u, 0x00039602u, 0x0003560bu, 0x00039602u, 0x00039603u, 0x00039602u,
+        0x0043a414u, 0x00039602u, 0x00039602u, 0x0103660bu, 0x00039602u, 0x00039603u, 0x00039602u,
         0x00039707u, 0x0003560bu, 0x0003660cu, 0x00039602u, 0x01056317u, 0x00039720u, 0x0103a708u,
         0x00039707u, 0x0103a709u, 0x00039720u, 0x00059812u, 0x00035208u, 0x00039702u, 0x0003560bu,
         0x0003560cu, 0x0005a60du, 0x00039602u, 0x0103a707u, 0x0003560bu, 0x0003560cu, 0x0003560bu,
         0x0005a60du, 0x0005960du, 0x00039602u, 0x00039602u, 0x00055316u, 0x00139514u, 0x00139514u,
-        0x00039602u, 0x0003521fu, 0x0104a221u, 0x00059721u, 0x0104221fu, 0x0003521fu, 0x8000a801u,
+        0x00039602u, 0x0003521fu, 0x0104a221u, 0x00059721u, 0x0104221fu, 0x0103621fu, 0x00536415u,
+        0x00015315u, 0x8000a801u,
     };
     static const struct derrno_index_ table = {
-        dense, DERRNO_NULL_, 1, -1, 0x00000000u, 104, 0, 0};
+        dense, DERRNO_NULL_, 1, -1, 0x00000000u, 106, 0, 0};
     return derrno_dense_(&table, native);
 }
 // END lookup

@@ -419,9 +419,14 @@ extern "C" {
 // `state` is NULL or invalid. With libpq, use derrno_from_libpq().
 //
 // A FATAL or PANIC error whose code does not describe the end of a session can follow a commit.
-// Its status has DERRNO_FACT_SEVERAL_STEPS, and is in doubt. Other FATAL codes, such as 57P05,
-// keep their verdict. If a proxy may have dropped the response to a pending request, report
-// derrno_no_response() instead.
+// Its status has DERRNO_FACT_SEVERAL_STEPS, and is in doubt.
+//
+// Warning: twelve FATAL codes are reported as not applied, because PostgreSQL sends them when it
+// refuses a login (08001, 08004, 0A000, 28000, 28P01, 3D000, 42501, 53300, 57P03), ends an idle
+// session (25P03, 57P05), or ends a session on a standby (40001). This function cannot see whether
+// a request was pending. If one was, a proxy may have lost its response and forwarded the error
+// instead. After any FATAL or PANIC error that ends a request rather than a login, pass "08006"
+// as the state, which is what derrno_from_libpq() reports.
 //
 // Each argument is NULL or a NUL-terminated string.
 struct derrno_status derrno_from_sqlstate(const char *state,

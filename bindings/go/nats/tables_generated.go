@@ -659,7 +659,7 @@ var natsClientTable = &table.Domain{
 		{Native: 29, Context: 0, Verdict: 0x1b805, Name: "MsgAlreadyAckdError", Message: "the message was already acknowledged; acknowledge each message only once"},
 		{Native: 30, Context: 0, Verdict: 0x1a801, Name: "nats.js.errors.Error", Message: "JetStream or its client failed; check the exception's subclass, and verify any write before retrying"},
 		{Native: 31, Context: 0, Verdict: 0x3a801, Name: "APIError", Message: "the JetStream API returned an error; check its `err_code`"},
-		{Native: 32, Context: 0, Verdict: 0x3621a, Name: "ServiceUnavailableError", Message: "JetStream is unavailable or could not store the message; use the `err_code`, or check whether the write was applied"},
+		{Native: 32, Context: 0, Verdict: 0x3621a, Name: "ServiceUnavailableError", Message: "JetStream is unavailable, as during an election, or could not store the message; retry after a delay unless the `err_code` says otherwise, and verify any write first"},
 		{Native: 33, Context: 0, Verdict: 0x3a825, Name: "ServerError", Message: "JetStream returned status 500, which includes configuration errors; check the `err_code`, and verify any write before retrying"},
 		{Native: 34, Context: 0, Verdict: 0x403660b, Name: "NotFoundError", Message: "the stream, consumer or message does not exist; check the `err_code` to find out which one, then create it or check the name"},
 		{Native: 35, Context: 0, Verdict: 0x3a602, Name: "BadRequestError", Message: "JetStream rejected the request, for example because a compare-and-set failed; check the `err_code`"},

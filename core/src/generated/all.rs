@@ -4,11 +4,11 @@
 use crate::table::parts::Region;
 
 /// The number of slots.
-pub(crate) const LEN: usize = 6983;
+pub(crate) const LEN: usize = 6984;
 
 /// The codes that have a slot: a domain, and the first and last of consecutive numbers.
 pub(crate) const RUNS: &[(u8, i32, i32)] = &[
-    (1, -2, 73),
+    (1, -2, 74),
     (2, 0, 3),
     (2, 6, 6),
     (2, 9, 9),
@@ -112,7 +112,7 @@ pub(crate) const RUNS: &[(u8, i32, i32)] = &[
     (14, 1, 13),
     (14, 400, 599),
     (15, 1, 25),
-    (16, 1, 104),
+    (16, 1, 106),
     (17, 0, 40),
     (17, 42, 57),
     (17, 59, 133),
@@ -687,7 +687,7 @@ pub(crate) const RUNS: &[(u8, i32, i32)] = &[
 pub(crate) const DOMAINS: [Region; 47] = [
     Region { factor: 0x100000000, mask: 0, first: 96, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 127, first: 105, unlisted: 0x8000a801 },
-    Region { factor: 0x113fe67ad, mask: 15, first: 976, unlisted: 0x8000a801 },
+    Region { factor: 0x113fe67ad, mask: 15, first: 209, unlisted: 0x8000a801 },
     Region { factor: 0x1686aab00, mask: 511, first: 5947, unlisted: 0xffffffff },
     Region { factor: 0x100000000, mask: 31, first: 4222, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 63, first: 3359, unlisted: 0x8000a801 },
@@ -695,16 +695,16 @@ pub(crate) const DOMAINS: [Region; 47] = [
     Region { factor: 0x102cba90d, mask: 255, first: 2860, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 63, first: 3115, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 127, first: 5135, unlisted: 0x8000a801 },
-    Region { factor: 0x100000000, mask: 127, first: 6785, unlisted: 0x8000a801 },
-    Region { factor: 0x100000000, mask: 31, first: 178, unlisted: 0x8000a801 },
+    Region { factor: 0x100000000, mask: 127, first: 6786, unlisted: 0x8000a801 },
+    Region { factor: 0x100000000, mask: 31, first: 2355, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 127, first: 5015, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 63, first: 3911, unlisted: 0x8000a801 },
     Region { factor: 0x1fe68f0af, mask: 255, first: 4673, unlisted: 0x8006a801 },
     Region { factor: 0x100000000, mask: 31, first: 4260, unlisted: 0x8000a801 },
-    Region { factor: 0x100000000, mask: 127, first: 6456, unlisted: 0x8000a801 },
+    Region { factor: 0x100000000, mask: 127, first: 3243, unlisted: 0x8000a801 },
     Region { factor: 0x1aa66d2c7, mask: 1023, first: 2549, unlisted: 0x8000a801 },
     Region { factor: 0x1d5336963, mask: 31, first: 1096, unlisted: 0x8000a801 },
-    Region { factor: 0x100000000, mask: 31, first: 209, unlisted: 0x8000a801 },
+    Region { factor: 0x100000000, mask: 31, first: 180, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 511, first: 0, unlisted: 0x8000a801 },
     Region { factor: 0x131c224fa, mask: 63, first: 3741, unlisted: 0x8000a801 },
     Region { factor: 0x101ef4287, mask: 255, first: 5440, unlisted: 0x8000a801 },
@@ -713,14 +713,14 @@ pub(crate) const DOMAINS: [Region; 47] = [
     Region { factor: 0x100000000, mask: 0, first: 96, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 0, first: 96, unlisted: 0x8000a801 },
     Region { factor: 0x19423fc5c, mask: 1023, first: 512, unlisted: 0xffffffff },
-    Region { factor: 0x100000000, mask: 127, first: 3244, unlisted: 0x8000a801 },
-    Region { factor: 0x179828fa4, mask: 127, first: 6855, unlisted: 0x8000a801 },
-    Region { factor: 0x178b707fc, mask: 127, first: 6663, unlisted: 0x8000a801 },
-    Region { factor: 0x100000000, mask: 31, first: 2343, unlisted: 0x8000a801 },
+    Region { factor: 0x100000000, mask: 127, first: 6457, unlisted: 0x8000a801 },
+    Region { factor: 0x179828fa4, mask: 127, first: 6856, unlisted: 0x8000a801 },
+    Region { factor: 0x178b707fc, mask: 127, first: 6664, unlisted: 0x8000a801 },
+    Region { factor: 0x100000000, mask: 31, first: 3586, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 31, first: 1285, unlisted: 0x8000a801 },
     Region { factor: 0x1d2054ac2, mask: 1023, first: 3422, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 127, first: 2770, unlisted: 0x8000a801 },
-    Region { factor: 0x100000000, mask: 127, first: 6561, unlisted: 0x8000a801 },
+    Region { factor: 0x100000000, mask: 127, first: 6562, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 511, first: 4928, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 63, first: 4138, unlisted: 0x8000a801 },
     Region { factor: 0x100000000, mask: 7, first: 88, unlisted: 0x8000a801 },

@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 363, 435, 562, 587, 629, 884, 937, 990, 1028, 1103, 1124, 1224, 1273, 1307, 1332, 1436, 1746, 1767, 1787, 1868, 1904, 2112, 2407, 2407, 2407, 2407, 2725, 2830, 2896, 2939, 2961, 2987, 3216, 3292, 3397, 3429, 3493, 3502, 3576, 3576, 3576, 3810, 3825, 3825, 3842];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 365, 437, 564, 589, 631, 886, 939, 992, 1030, 1105, 1126, 1226, 1275, 1309, 1334, 1440, 1750, 1771, 1791, 1872, 1908, 2116, 2411, 2411, 2411, 2411, 2729, 2834, 2900, 2943, 2965, 2991, 3220, 3296, 3401, 3433, 3497, 3506, 3580, 3580, 3580, 3814, 3829, 3829, 3846];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -339,6 +339,7 @@ fluss:33 UNKNOWN_WRITER_ID_EXCEPTION|\
 fluss:34 INVALID_COLUMN_PROJECTION|\
 fluss:35 INVALID_TARGET_COLUMN|\
 fluss:36 PARTITION_NOT_EXISTS|\
+fluss:36 PARTITION_NOT_EXISTS|\
 fluss:37 TABLE_NOT_PARTITIONED_EXCEPTION|\
 fluss:38 INVALID_TIMESTAMP_EXCEPTION|\
 fluss:39 INVALID_CONFIG_EXCEPTION|\
@@ -376,6 +377,7 @@ fluss:70 DISK_WRITE_LOCKED|\
 fluss:71 INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY|\
 fluss:72 STORAGE_BACKPRESSURE_EXCEPTION|\
 fluss:73 HISTORICAL_PARTITION_THROTTLED|\
+fluss:74 INVALID_BUCKET_ROUTING|\
 dqlite:0 DQLITE_OK|\
 dqlite:0 SQLITE_OK|\
 dqlite:0 SQLITE_OK|\
@@ -1449,6 +1451,8 @@ fluss_java:DiskWriteLockedException|\
 fluss_java:InsufficientKvLeaderReplicaCapacityException|\
 fluss_java:StorageBackpressureException|\
 fluss_java:HistoricalPartitionThrottledException|\
+fluss_java:InvalidBucketRoutingException|\
+fluss_java:BucketRescaleException|\
 errno:0 OK|\
 errno:1 EPERM|\
 errno:2 ENOENT|\

@@ -5,7 +5,7 @@
 //! Neither the status nor the string is sufficient alone. A missing privilege inside a query is 400
 //! `permission_denied`, and a wrong password is 400 `invalid_secret`. `time_out` comes with 440 or 503,
 //! `forbidden` with 403 or 410, and `internal_error` with 500 or 540. An unknown string is number 0 and falls
-//! back to the class of its status. Stream events arrive inside a 200 response.
+//! back to the class of its status. Stream events and GraphQL errors arrive inside a 200 response, so check the body too.
 //!
 //! Strings with spaces come from FQL v4, which the same host serves, and from GraphQL (`extensions.code`).
 //! They are aliases if the current API has the same error, and otherwise have their own rows.

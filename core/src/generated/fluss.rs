@@ -12,6 +12,9 @@
 //! that step is not rolled back. If the Java writer fails to create a partition, it fails all pending records, including
 //! those already sent, with a FlussRuntimeException. Classify that exception; the code of its cause needs `several_steps`.
 //!
+//! Check the result of each record, because errors are reported for each bucket and `flush` does not throw them in Java.
+//! A lookup that inserts missing keys is a write, so do not state `read` for it.
+//!
 //! In a verdict's `lost`, the writer ID counts as a session and a scan as a cursor. Both survive a lost connection.
 
 #[path = "../systems/fluss.rs"]
@@ -174,8 +177,10 @@ pub const DISK_WRITE_LOCKED: Code = Code::new(DOMAIN, 70);
 pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY: Code = Code::new(DOMAIN, 71);
 /// `STORAGE_BACKPRESSURE_EXCEPTION`: the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying.
 pub const STORAGE_BACKPRESSURE_EXCEPTION: Code = Code::new(DOMAIN, 72);
-/// `HISTORICAL_PARTITION_THROTTLED`: too many lookups in historical partitions are in flight; retry after at least 100 ms.
+/// `HISTORICAL_PARTITION_THROTTLED`: too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying.
 pub const HISTORICAL_PARTITION_THROTTLED: Code = Code::new(DOMAIN, 73);
+/// `INVALID_BUCKET_ROUTING`: the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying.
+pub const INVALID_BUCKET_ROUTING: Code = Code::new(DOMAIN, 74);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FLUSS;
@@ -185,14 +190,14 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 77] = [
+static DENSE: [u32; 78] = [
     0x1a801, 0x3a825, 0x0, 0x32631b, 0x103a707, 0x3a223, 0x3560b, 0x3960d, 0x3660c, 0x103660b, 0x3560c, 0x103630b,
     0x4a322, 0x4a222, 0x56316, 0x39604, 0x103a223, 0x39602, 0x39602, 0x39602, 0x39602, 0x35603, 0x39602, 0x3630b,
     0x5650f, 0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x105a219, 0x39708, 0x43a413, 0x33013, 0x43a414,
-    0x39602, 0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x3660c, 0x39602, 0x1056317, 0x39720,
+    0x39602, 0x39602, 0x103660b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x3660c, 0x39602, 0x1056317, 0x39720,
     0x103a708, 0x39707, 0x103a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b, 0x3560c, 0x5a60d, 0x39602, 0x103a707,
     0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316, 0x139514, 0x139514, 0x39602, 0x3521f,
-    0x104a221, 0x59721, 0x104221f, 0x3521f, 0x8000a801,
+    0x104a221, 0x59721, 0x104221f, 0x103621f, 0x536415, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -200,10 +205,10 @@ const INDEX: Index = Index {
     dense: &DENSE, low: -2, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 76] = [
+static DENSE_ROWS: [u16; 77] = [
     0, 15, 16, 17, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 32, 33, 34, 35, 36, 37, 38, 39, 40, 43, 44, 45, 46, 47,
-    50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77,
-    78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96,
+    50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78,
+    79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -213,20 +218,21 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 21] = [
-    Variant::new(-2, 22, 0x19707), Variant::new(-2, 19, 0x19602), Variant::new(-2, 16, 0x51541c),
-    Variant::new(-2, 29, 0x19602), Variant::new(-2, 26, 0x19602), Variant::new(-2, 23, 0x15315),
-    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 17, 0x19221), Variant::new(26, 2, 0x104a322),
-    Variant::new(-2, 27, 0x19602), Variant::new(-2, 24, 0x32631b), Variant::new(-2, 21, 0x19707),
-    Variant::new(-2, 18, 0x19602), Variant::new(-2, 28, 0x19602), Variant::new(1, 16, 0x2531a),
-    Variant::new(-2, 25, 0x35603), Variant::new(26, 1, 0x4a322), Variant::new(12, 2, 0x1056316),
+static VARIANT_SLOTS: [Variant; 22] = [
+    Variant::new(-2, 22, 0x19707), Variant::new(26, 2, 0x104a322), Variant::new(-2, 16, 0x51541c),
+    Variant::new(-2, 19, 0x19602), Variant::new(-2, 26, 0x19602), Variant::new(36, 16, 0x1660b),
+    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 23, 0x15315), Variant::new(-2, 28, 0x19602),
+    Variant::new(-2, 17, 0x19221), Variant::new(-2, 24, 0x32631b), Variant::new(12, 2, 0x1056316),
+    Variant::new(-2, 18, 0x19602), Variant::new(-2, 21, 0x19707), Variant::new(1, 16, 0x2531a),
+    Variant::new(-2, 29, 0x19602), Variant::new(26, 1, 0x4a322), Variant::new(-2, 25, 0x35603),
     Variant::new(21, 1, 0x3630b), Variant::new(12, 1, 0x5a318), Variant::new(21, 2, 0x103630b),
+    Variant::new(-2, 27, 0x19602),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 16] = [
-    0, 8, 65535, 0, 0, 0, 6, 6, 0, 5, 0, 0, 0, 0, 13, 19,
+    0, 1, 65530, 0, 0, 0, 0, 6, 0, 5, 12, 2, 0, 0, 13, 19,
 ];
-static VARIANT_ROWS: [u16; 21] = [
-    7, 4, 1, 14, 11, 8, 5, 2, 49, 12, 9, 6, 3, 13, 18, 10, 48, 31, 41, 30, 42,
+static VARIANT_ROWS: [u16; 22] = [
+    7, 49, 1, 4, 11, 60, 5, 8, 13, 2, 9, 31, 3, 6, 18, 14, 48, 10, 41, 30, 42, 12,
 ];
 pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
@@ -272,7 +278,7 @@ pub(crate) const RULES: Rules = Rules {
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 97] = [
+static META: [Meta; 99] = [
     Meta::new(-2, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(-2, 0x51541c, 16, 0, 65535, 107, 0),
     Meta::new(-2, 0x19221, 17, 0, 65535, 12, 0),
@@ -332,7 +338,8 @@ static META: [Meta; 97] = [
     Meta::new(33, 0x43a414, 0, 0, 63, 43, 0),
     Meta::new(34, 0x39602, 0, 0, 64, 22, 0),
     Meta::new(35, 0x39602, 0, 0, 65, 22, 0),
-    Meta::new(36, 0x3560b, 0, 0, 66, 2, 0),
+    Meta::new(36, 0x103660b, 0, 0, 66, 2, 0),
+    Meta::new(36, 0x1660b, 16, 0, 66, 2, 0),
     Meta::new(37, 0x39602, 0, 0, 67, 22, 0),
     Meta::new(38, 0x39603, 0, 0, 68, 34, 0),
     Meta::new(39, 0x39602, 0, 0, 69, 22, 0),
@@ -369,9 +376,10 @@ static META: [Meta; 97] = [
     Meta::new(70, 0x104a221, 0, 0, 100, 28, 0),
     Meta::new(71, 0x59721, 0, 0, 101, 28, 0),
     Meta::new(72, 0x104221f, 0, 0, 102, 11, 0),
-    Meta::new(73, 0x3521f, 0, 0, 103, 11, 0),
+    Meta::new(73, 0x103621f, 0, 0, 103, 11, 0),
+    Meta::new(74, 0x536415, 0, 0, 104, 116, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 97] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 99] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 CLIENT_ERROR\0\
@@ -434,6 +442,7 @@ UNKNOWN_WRITER_ID_EXCEPTION\0\
 INVALID_COLUMN_PROJECTION\0\
 INVALID_TARGET_COLUMN\0\
 PARTITION_NOT_EXISTS\0\
+PARTITION_NOT_EXISTS\0\
 TABLE_NOT_PARTITIONED_EXCEPTION\0\
 INVALID_TIMESTAMP_EXCEPTION\0\
 INVALID_CONFIG_EXCEPTION\0\
@@ -471,13 +480,14 @@ DISK_WRITE_LOCKED\0\
 INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY\0\
 STORAGE_BACKPRESSURE_EXCEPTION\0\
 HISTORICAL_PARTITION_THROTTLED\0\
+INVALID_BUCKET_ROUTING\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 98] = [
+static NAMES_AT: [u32; 100] = [
     0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 156, 169, 182, 195, 216, 221, 239, 257, 277, 293, 312, 331,
     354, 370, 390, 407, 429, 450, 473, 496, 519, 546, 571, 595, 622, 649, 671, 705, 737, 771, 805, 839, 872, 902, 932,
-    949, 967, 985, 1003, 1037, 1080, 1110, 1135, 1167, 1196, 1224, 1250, 1272, 1293, 1325, 1353, 1378, 1416, 1438,
-    1463, 1496, 1527, 1555, 1578, 1606, 1630, 1655, 1686, 1719, 1754, 1778, 1803, 1832, 1862, 1890, 1917, 1951, 1981,
-    2009, 2044, 2074, 2091, 2124, 2140, 2159, 2180, 2198, 2216, 2256, 2287, 2318,
+    949, 967, 985, 1003, 1037, 1080, 1110, 1135, 1167, 1196, 1224, 1250, 1272, 1293, 1314, 1346, 1374, 1399, 1437,
+    1459, 1484, 1517, 1548, 1576, 1599, 1627, 1651, 1676, 1707, 1740, 1775, 1799, 1824, 1853, 1883, 1911, 1938, 1972,
+    2002, 2030, 2065, 2095, 2112, 2145, 2161, 2180, 2201, 2219, 2237, 2277, 2308, 2339, 2362,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
@@ -547,6 +557,8 @@ Missing value for non-nullable field '{name}'\0\
 \0\
 \0\
 \0\
+Cannot safely reroute writes from missing partition {partition}\0\
+\0\
 \0\
 \0\
 \0\
@@ -585,12 +597,12 @@ Missing value for non-nullable field '{name}'\0\
 \0\
 \0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 98] = [
+static TEXTS_AT: [u32; 100] = [
     0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 450, 492, 534, 560, 606, 607, 608, 609, 610, 611, 612, 613, 614,
     615, 616, 617, 618, 619, 620, 621, 622, 623, 624, 625, 626, 627, 628, 629, 630, 631, 632, 633, 634, 635, 636, 637,
-    638, 639, 640, 641, 642, 643, 644, 645, 646, 647, 648, 649, 650, 651, 652, 653, 654, 655, 656, 657, 658, 659, 660,
-    661, 662, 663, 664, 665, 666, 667, 668, 669, 670, 671, 672, 673, 674, 675, 676, 677, 678, 679, 680, 681, 682, 683,
-    684, 685, 686, 687, 688,
+    638, 639, 640, 641, 642, 643, 644, 645, 646, 647, 648, 649, 650, 651, 715, 716, 717, 718, 719, 720, 721, 722, 723,
+    724, 725, 726, 727, 728, 729, 730, 731, 732, 733, 734, 735, 736, 737, 738, 739, 740, 741, 742, 743, 744, 745, 746,
+    747, 748, 749, 750, 751, 752, 753,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying\0\
@@ -653,6 +665,7 @@ the writer ID was reset after an attempt with an unknown outcome; verify the wri
 the projected columns are empty, unordered, duplicated or out of range; fix the projection\0\
 a partial update omits the key or includes an auto-increment column; fix the target columns\0\
 the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition\0\
+the partition disappeared while the writer had records for it, which may have been sent; verify the write before retrying\0\
 the table is not partitioned; remove the partition from the call\0\
 the timestamp is later than the newest known one; use an earlier timestamp\0\
 a table or client option has an invalid value; check which values the option accepts\0\
@@ -689,50 +702,51 @@ too many scans are open on the bucket or server; close some of them or retry lat
 the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying\0\
 the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed\0\
 the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying\0\
-too many lookups in historical partitions are in flight; retry after at least 100 ms\0\
+too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying\0\
+the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 98] = [
+static MESSAGES_AT: [u32; 100] = [
     0, 145, 217, 329, 418, 502, 582, 690, 825, 910, 1020, 1110, 1192, 1263, 1349, 1426, 1547, 1590, 1698, 1822, 1922,
     2066, 2123, 2175, 2287, 2341, 2413, 2554, 2640, 2741, 2858, 2966, 3100, 3169, 3324, 3423, 3473, 3605, 3656, 3722,
     3795, 3940, 4109, 4289, 4458, 4543, 4602, 4720, 4816, 4939, 5074, 5153, 5287, 5423, 5537, 5673, 5753, 5852, 5943,
-    6035, 6149, 6214, 6289, 6374, 6445, 6529, 6620, 6723, 6828, 6933, 7049, 7128, 7208, 7286, 7370, 7424, 7518, 7582,
-    7729, 7832, 7904, 7995, 8046, 8108, 8172, 8322, 8383, 8453, 8541, 8603, 8679, 8777, 8850, 8933, 9085, 9192, 9337,
-    9422,
+    6035, 6149, 6271, 6336, 6411, 6496, 6567, 6651, 6742, 6845, 6950, 7055, 7171, 7250, 7330, 7408, 7492, 7546, 7640,
+    7704, 7851, 7954, 8026, 8117, 8168, 8230, 8294, 8444, 8505, 8575, 8663, 8725, 8801, 8899, 8972, 9055, 9207, 9314,
+    9459, 9622, 9774,
 ];
-static NAME_SLOTS: [Slot; 82] = [
-    Slot::new(1353, 24, 62), Slot::new(257, 19, 19), Slot::new(1272, 20, 59), Slot::new(450, 22, 29),
-    Slot::new(1981, 27, 84), Slot::new(1224, 25, 57), Slot::new(370, 19, 25), Slot::new(1630, 24, 72),
-    Slot::new(277, 15, 20), Slot::new(293, 18, 21), Slot::new(1080, 29, 52), Slot::new(1555, 22, 69),
-    Slot::new(1293, 31, 60), Slot::new(2044, 29, 86), Slot::new(216, 4, 16), Slot::new(705, 31, 39),
-    Slot::new(312, 18, 22), Slot::new(1110, 24, 53), Slot::new(2091, 32, 88), Slot::new(902, 29, 45),
-    Slot::new(2140, 18, 90), Slot::new(671, 33, 38), Slot::new(331, 22, 23), Slot::new(1135, 31, 54),
-    Slot::new(1325, 27, 61), Slot::new(0, 12, 0), Slot::new(429, 20, 28), Slot::new(595, 26, 35),
-    Slot::new(1496, 30, 67), Slot::new(872, 29, 44), Slot::new(1196, 27, 56), Slot::new(1890, 26, 81),
-    Slot::new(1917, 33, 82), Slot::new(2180, 17, 92), Slot::new(932, 16, 46), Slot::new(519, 26, 32),
-    Slot::new(407, 21, 27), Slot::new(2198, 17, 93), Slot::new(1778, 24, 77), Slot::new(1606, 23, 71),
-    Slot::new(949, 17, 47), Slot::new(1378, 37, 63), Slot::new(390, 16, 26), Slot::new(1463, 32, 66),
-    Slot::new(649, 21, 37), Slot::new(2256, 30, 95), Slot::new(1167, 28, 55), Slot::new(2353, 30, 83),
-    Slot::new(2074, 16, 87), Slot::new(1686, 32, 74), Slot::new(2124, 15, 89), Slot::new(1719, 34, 75),
-    Slot::new(1803, 28, 78), Slot::new(2287, 30, 96), Slot::new(221, 17, 17), Slot::new(1862, 27, 80),
-    Slot::new(1527, 27, 68), Slot::new(571, 23, 34), Slot::new(354, 15, 24), Slot::new(1416, 21, 64),
-    Slot::new(546, 24, 33), Slot::new(1250, 21, 58), Slot::new(2159, 20, 91), Slot::new(1003, 33, 50),
-    Slot::new(1578, 27, 70), Slot::new(1951, 29, 83), Slot::new(737, 33, 40), Slot::new(2216, 39, 94),
-    Slot::new(622, 26, 36), Slot::new(1754, 23, 76), Slot::new(839, 32, 43), Slot::new(1832, 29, 79),
-    Slot::new(195, 20, 15), Slot::new(2009, 34, 85), Slot::new(1037, 42, 51), Slot::new(1438, 24, 65),
-    Slot::new(1655, 30, 73), Slot::new(2318, 34, 82), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
-    Slot::new(0, 12, 0),
+static NAME_SLOTS: [Slot; 83] = [
+    Slot::new(1599, 27, 71), Slot::new(1627, 23, 72), Slot::new(1374, 24, 63), Slot::new(949, 17, 47),
+    Slot::new(2362, 34, 83), Slot::new(2002, 27, 85), Slot::new(595, 26, 35), Slot::new(2065, 29, 87),
+    Slot::new(2219, 17, 94), Slot::new(2237, 39, 95), Slot::new(1135, 31, 54), Slot::new(1080, 29, 52),
+    Slot::new(257, 19, 19), Slot::new(1459, 24, 66), Slot::new(1003, 33, 50), Slot::new(331, 22, 23),
+    Slot::new(293, 18, 21), Slot::new(2397, 30, 84), Slot::new(407, 21, 27), Slot::new(622, 26, 36),
+    Slot::new(1853, 29, 80), Slot::new(737, 33, 40), Slot::new(932, 16, 46), Slot::new(2145, 15, 90),
+    Slot::new(429, 20, 28), Slot::new(571, 23, 34), Slot::new(195, 20, 15), Slot::new(872, 29, 44),
+    Slot::new(902, 29, 45), Slot::new(1938, 33, 83), Slot::new(390, 16, 26), Slot::new(370, 19, 25),
+    Slot::new(2308, 30, 97), Slot::new(1167, 28, 55), Slot::new(546, 24, 33), Slot::new(221, 17, 17),
+    Slot::new(2095, 16, 88), Slot::new(2030, 34, 86), Slot::new(1707, 32, 75), Slot::new(1824, 28, 79),
+    Slot::new(1484, 32, 67), Slot::new(1346, 27, 62), Slot::new(705, 31, 39), Slot::new(1399, 37, 64),
+    Slot::new(1517, 30, 68), Slot::new(1037, 42, 51), Slot::new(1972, 29, 84), Slot::new(1224, 25, 57),
+    Slot::new(2180, 20, 92), Slot::new(1110, 24, 53), Slot::new(2339, 22, 98), Slot::new(2201, 17, 93),
+    Slot::new(1437, 21, 65), Slot::new(1196, 27, 56), Slot::new(1740, 34, 76), Slot::new(277, 15, 20),
+    Slot::new(0, 12, 0), Slot::new(1272, 20, 59), Slot::new(839, 32, 43), Slot::new(1548, 27, 69),
+    Slot::new(312, 18, 22), Slot::new(2161, 18, 91), Slot::new(1314, 31, 61), Slot::new(1911, 26, 82),
+    Slot::new(1651, 24, 73), Slot::new(1576, 22, 70), Slot::new(354, 15, 24), Slot::new(1775, 23, 77),
+    Slot::new(519, 26, 32), Slot::new(1676, 30, 74), Slot::new(2112, 32, 89), Slot::new(2277, 30, 96),
+    Slot::new(671, 33, 38), Slot::new(1250, 21, 58), Slot::new(649, 21, 37), Slot::new(1799, 24, 78),
+    Slot::new(216, 4, 16), Slot::new(1883, 27, 81), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(450, 22, 29), Slot::new(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
-    0, 8, 65523, 13, 27, 65520, 18, 65504, 0, 46, 65516, 65522, 36, 65534, 65528, 17, 65528, 65521, 65515, 4, 65535,
-    0, 65518, 0, 51, 0, 1, 0, 0, 0, 13, 58, 65515, 8, 15, 58, 55, 0, 0, 47, 0, 0, 0, 0, 8, 40, 68, 7, 33, 33, 10, 17,
-    52, 0, 65535, 0, 0, 0, 42, 0, 32, 64, 48, 0,
+    0, 41, 0, 31, 39, 65523, 0, 11, 0, 13, 35, 0, 65530, 5, 0, 30, 25, 65521, 65498, 33, 65535, 65513, 65534, 0, 23,
+    13, 0, 16, 9, 14, 12, 65530, 65531, 0, 21, 15, 7, 65505, 0, 4, 17, 65516, 27, 0, 65528, 6, 0, 38, 36, 0, 0, 53,
+    46, 3, 0, 63, 0, 32, 5, 65535, 13, 0, 0, 14,
 ];
 static ALIAS_ROWS: [u16; 2] = [
-    82, 83,
+    83, 84,
 ];
 pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
-    perfect: Perfect { factor: 0x80e0dcf76db02719, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x2e2b795f2d10fd85, shift: 58, homes: 63, displacements: &NAME_DISPLACEMENTS },
 };
 
 /// Names, messages and attributes of these codes.
@@ -740,7 +754,7 @@ pub(crate) const NAME_INDEX: NameIndex = NameIndex {
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fluss",
-    source: "apache/fluss Errors.java 545c55390 (1.0-SNAPSHOT); pyfluss and fluss-rs 1.0.0",
+    source: "apache/fluss Errors.java 545c55390 (1.0-SNAPSHOT); fluss-client, pyfluss and fluss-rs 1.0.0",
     indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,

@@ -213,8 +213,12 @@ pub const DISK_WRITE_LOCKED_EXCEPTION: Code = Code::new(DOMAIN, 101);
 pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY_EXCEPTION: Code = Code::new(DOMAIN, 102);
 /// `StorageBackpressureException`: the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying.
 pub const STORAGE_BACKPRESSURE_EXCEPTION: Code = Code::new(DOMAIN, 103);
-/// `HistoricalPartitionThrottledException`: too many lookups in historical partitions are in flight; retry after at least 100 ms.
+/// `HistoricalPartitionThrottledException`: too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying.
 pub const HISTORICAL_PARTITION_THROTTLED_EXCEPTION: Code = Code::new(DOMAIN, 104);
+/// `InvalidBucketRoutingException`: the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying.
+pub const INVALID_BUCKET_ROUTING_EXCEPTION: Code = Code::new(DOMAIN, 105);
+/// `BucketRescaleException`: the partition's bucket count differs from the one that the writer assumed, so the record was not sent; retry with the same writer.
+pub const BUCKET_RESCALE_EXCEPTION: Code = Code::new(DOMAIN, 106);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FLUSS_JAVA;
@@ -224,16 +228,16 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 105] = [
+static DENSE: [u32; 107] = [
     0x3a801, 0x19221, 0x59812, 0x45823, 0x4d823, 0x32631b, 0x3570b, 0x1a801, 0x3a801, 0x19602, 0x3a801, 0x39702,
     0x4a803, 0x39602, 0x36315, 0x3a603, 0x39602, 0x35315, 0x49822, 0x4a822, 0x49803, 0x4560b, 0x4a822, 0x3621a,
     0x3960d, 0x39621, 0x16315, 0x5521a, 0x39805, 0x1181e, 0x3a825, 0x32631b, 0x103a707, 0x3a223, 0x3560b, 0x3960d,
     0x3660c, 0x103660b, 0x3560c, 0x103630b, 0x4a322, 0x4a222, 0x56316, 0x39604, 0x103a223, 0x39602, 0x39602, 0x39602,
     0x39602, 0x35603, 0x39602, 0x3630b, 0x5650f, 0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x105a219,
-    0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602, 0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b,
+    0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602, 0x39602, 0x103660b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b,
     0x3660c, 0x39602, 0x1056317, 0x39720, 0x103a708, 0x39707, 0x103a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b,
     0x3560c, 0x5a60d, 0x39602, 0x103a707, 0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316,
-    0x139514, 0x139514, 0x39602, 0x3521f, 0x104a221, 0x59721, 0x104221f, 0x3521f, 0x8000a801,
+    0x139514, 0x139514, 0x39602, 0x3521f, 0x104a221, 0x59721, 0x104221f, 0x103621f, 0x536415, 0x15315, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -241,11 +245,11 @@ const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 104] = [
+static DENSE_ROWS: [u16; 106] = [
     0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
     31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
     59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86,
-    87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103,
+    87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -257,100 +261,101 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static EDGES: [Edge; 140] = [
-    Edge::new(114, 32, 48, 35, 255), Edge::new(120, 65, 69, 52, 255), Edge::new(120, 111, 124, 95, 255),
-    Edge::new(97, 2, 3, 0, 255), Edge::new(120, 33, 36, 26, 255), Edge::new(109, 111, 118, 90, 255),
-    Edge::new(97, 103, 104, 78, 255), Edge::new(109, 1, 70, 65535, 0), Edge::new(110, 41, 42, 30, 255),
-    Edge::new(111, 76, 80, 60, 255), Edge::new(105, 28, 29, 21, 255), Edge::new(114, 120, 122, 93, 255),
-    Edge::new(117, 113, 115, 87, 255), Edge::new(116, 92, 99, 65535, 0), Edge::new(102, 60, 63, 47, 255),
-    Edge::new(117, 103, 108, 82, 255), Edge::new(101, 76, 79, 59, 255), Edge::new(100, 73, 74, 55, 255),
-    Edge::new(114, 88, 90, 67, 255), Edge::new(111, 2, 8, 5, 255), Edge::new(108, 92, 96, 72, 255),
-    Edge::new(97, 32, 33, 65535, 12), Edge::new(101, 24, 25, 18, 255), Edge::new(100, 76, 78, 58, 255),
-    Edge::new(107, 57, 58, 43, 255), Edge::new(120, 1, 127, 65535, 0), Edge::new(108, 24, 26, 19, 255),
-    Edge::new(97, 16, 17, 12, 255), Edge::new(105, 103, 105, 79, 255), Edge::new(109, 33, 35, 25, 255),
-    Edge::new(111, 32, 45, 65535, 0), Edge::new(103, 1, 53, 65535, 17), Edge::new(100, 111, 116, 88, 255),
-    Edge::new(115, 92, 98, 74, 255), Edge::new(110, 32, 44, 32, 255), Edge::new(108, 18, 19, 13, 255),
-    Edge::new(99, 127, 129, 99, 255), Edge::new(108, 65, 66, 49, 255), Edge::new(110, 1, 73, 65535, 0),
-    Edge::new(121, 1, 131, 65535, 8), Edge::new(108, 11, 13, 9, 255), Edge::new(111, 111, 119, 91, 255),
-    Edge::new(117, 1, 125, 96, 255), Edge::new(102, 37, 39, 28, 255), Edge::new(98, 127, 128, 98, 255),
-    Edge::new(97, 86, 87, 65, 255), Edge::new(102, 73, 75, 56, 255), Edge::new(110, 16, 21, 15, 255),
-    Edge::new(122, 1, 134, 103, 255), Edge::new(112, 16, 22, 16, 255), Edge::new(120, 103, 109, 83, 255),
-    Edge::new(117, 32, 50, 37, 255), Edge::new(108, 2, 6, 3, 255), Edge::new(0, 0, 1, 65535, 7),
-    Edge::new(97, 11, 12, 8, 255), Edge::new(110, 82, 84, 63, 255), Edge::new(100, 1, 28, 65535, 0),
-    Edge::new(100, 37, 38, 27, 255), Edge::new(97, 111, 112, 85, 255), Edge::new(116, 16, 24, 65535, 1),
-    Edge::new(114, 76, 81, 61, 255), Edge::new(110, 92, 97, 73, 255), Edge::new(115, 32, 49, 36, 255),
-    Edge::new(102, 92, 94, 70, 255), Edge::new(99, 99, 100, 75, 255), Edge::new(110, 65, 67, 50, 255),
-    Edge::new(108, 32, 41, 65535, 0), Edge::new(99, 60, 62, 46, 255), Edge::new(105, 1, 60, 65535, 0),
-    Edge::new(97, 88, 89, 66, 255), Edge::new(116, 2, 9, 6, 255), Edge::new(116, 41, 43, 31, 255),
-    Edge::new(119, 127, 130, 100, 255), Edge::new(97, 53, 54, 40, 255), Edge::new(119, 32, 51, 38, 255),
-    Edge::new(101, 1, 32, 65535, 3), Edge::new(108, 111, 117, 89, 255), Edge::new(119, 1, 126, 97, 255),
-    Edge::new(112, 1, 86, 65535, 0), Edge::new(99, 32, 37, 65535, 0), Edge::new(99, 1, 16, 65535, 10),
-    Edge::new(118, 76, 85, 64, 255), Edge::new(115, 111, 123, 94, 255), Edge::new(100, 131, 132, 101, 255),
-    Edge::new(116, 103, 107, 81, 255), Edge::new(97, 33, 34, 24, 255), Edge::new(115, 1, 103, 65535, 14),
-    Edge::new(101, 92, 93, 69, 255), Edge::new(101, 32, 40, 29, 255), Edge::new(104, 1, 57, 65535, 0),
-    Edge::new(97, 82, 83, 62, 255), Edge::new(115, 57, 59, 44, 255), Edge::new(114, 1, 92, 65535, 18),
-    Edge::new(105, 120, 121, 92, 255), Edge::new(98, 1, 11, 65535, 3), Edge::new(114, 11, 15, 11, 255),
-    Edge::new(115, 103, 106, 80, 255), Edge::new(114, 16, 23, 17, 255), Edge::new(105, 99, 101, 76, 255),
-    Edge::new(111, 28, 31, 23, 255), Edge::new(97, 1, 2, 65535, 9), Edge::new(116, 76, 82, 65535, 9),
-    Edge::new(110, 18, 20, 14, 255), Edge::new(108, 45, 46, 33, 255), Edge::new(110, 28, 30, 22, 255),
-    Edge::new(105, 86, 88, 65535, 8), Edge::new(110, 2, 7, 4, 255), Edge::new(117, 65, 68, 51, 255),
-    Edge::new(111, 1, 76, 65535, 3), Edge::new(121, 2, 10, 7, 255), Edge::new(105, 113, 114, 86, 255),
-    Edge::new(110, 53, 56, 42, 255), Edge::new(107, 60, 64, 48, 255), Edge::new(116, 1, 111, 65535, 9),
-    Edge::new(114, 45, 47, 34, 255), Edge::new(101, 2, 5, 2, 255), Edge::new(105, 92, 95, 71, 255),
-    Edge::new(121, 103, 110, 84, 255), Edge::new(99, 70, 71, 53, 255), Edge::new(102, 16, 18, 65535, 1),
-    Edge::new(102, 1, 52, 39, 255), Edge::new(120, 92, 102, 77, 255), Edge::new(101, 53, 55, 41, 255),
-    Edge::new(116, 86, 91, 68, 255), Edge::new(97, 76, 77, 57, 255), Edge::new(114, 111, 120, 65535, 0),
-    Edge::new(116, 131, 133, 102, 255), Edge::new(98, 111, 113, 65535, 0), Edge::new(109, 11, 14, 10, 255),
-    Edge::new(117, 16, 27, 20, 255), Edge::new(97, 60, 61, 45, 255), Edge::new(99, 2, 4, 1, 255),
-    Edge::new(105, 70, 72, 54, 255), Edge::new(108, 1, 65, 65535, 10), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
-    Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 143] = [
+    Edge::new(97, 2, 3, 0, 255), Edge::new(114, 18, 25, 18, 255), Edge::new(114, 48, 50, 36, 255),
+    Edge::new(116, 134, 136, 104, 255), Edge::new(117, 106, 111, 84, 255), Edge::new(97, 18, 19, 13, 255),
+    Edge::new(100, 76, 77, 57, 255), Edge::new(111, 34, 48, 65535, 0), Edge::new(108, 114, 120, 91, 255),
+    Edge::new(110, 34, 47, 34, 255), Edge::new(116, 18, 26, 65535, 1), Edge::new(120, 1, 130, 65535, 0),
+    Edge::new(119, 130, 133, 102, 255), Edge::new(103, 1, 56, 65535, 17), Edge::new(99, 34, 39, 65535, 0),
+    Edge::new(107, 63, 67, 50, 255), Edge::new(109, 1, 73, 65535, 0), Edge::new(101, 56, 58, 43, 255),
+    Edge::new(114, 79, 84, 63, 255), Edge::new(97, 85, 86, 64, 255), Edge::new(97, 114, 115, 87, 255),
+    Edge::new(110, 30, 32, 23, 255), Edge::new(99, 1, 18, 65535, 10), Edge::new(112, 18, 24, 17, 255),
+    Edge::new(99, 102, 103, 77, 255), Edge::new(108, 11, 15, 10, 255), Edge::new(119, 34, 54, 40, 255),
+    Edge::new(100, 39, 40, 28, 255), Edge::new(97, 89, 90, 67, 255), Edge::new(102, 39, 41, 29, 255),
+    Edge::new(110, 95, 100, 75, 255), Edge::new(102, 95, 97, 72, 255), Edge::new(114, 114, 123, 65535, 0),
+    Edge::new(114, 12, 13, 8, 255), Edge::new(110, 2, 7, 4, 255), Edge::new(108, 34, 44, 65535, 0),
+    Edge::new(107, 34, 43, 31, 255), Edge::new(97, 11, 12, 65535, 13), Edge::new(117, 18, 29, 21, 255),
+    Edge::new(97, 56, 57, 42, 255), Edge::new(101, 79, 82, 61, 255), Edge::new(102, 1, 55, 41, 255),
+    Edge::new(108, 2, 6, 3, 255), Edge::new(107, 60, 61, 45, 255), Edge::new(117, 1, 128, 98, 255),
+    Edge::new(122, 1, 137, 105, 255), Edge::new(115, 1, 106, 65535, 14), Edge::new(121, 1, 134, 65535, 8),
+    Edge::new(111, 79, 83, 62, 255), Edge::new(114, 11, 17, 12, 255), Edge::new(111, 30, 33, 24, 255),
+    Edge::new(109, 114, 121, 92, 255), Edge::new(110, 1, 76, 65535, 0), Edge::new(100, 79, 81, 60, 255),
+    Edge::new(101, 95, 96, 71, 255), Edge::new(98, 114, 116, 65535, 0), Edge::new(97, 34, 35, 65535, 12),
+    Edge::new(0, 0, 1, 65535, 7), Edge::new(99, 130, 132, 101, 255), Edge::new(97, 106, 107, 80, 255),
+    Edge::new(111, 114, 122, 93, 255), Edge::new(100, 1, 30, 65535, 0), Edge::new(108, 20, 21, 14, 255),
+    Edge::new(101, 26, 27, 19, 255), Edge::new(108, 68, 69, 51, 255), Edge::new(105, 116, 117, 88, 255),
+    Edge::new(110, 56, 59, 44, 255), Edge::new(120, 106, 112, 85, 255), Edge::new(109, 11, 16, 11, 255),
+    Edge::new(100, 114, 119, 90, 255), Edge::new(105, 95, 98, 73, 255), Edge::new(121, 2, 10, 7, 255),
+    Edge::new(119, 1, 129, 99, 255), Edge::new(115, 114, 126, 96, 255), Edge::new(105, 30, 31, 22, 255),
+    Edge::new(99, 73, 74, 55, 255), Edge::new(100, 134, 135, 103, 255), Edge::new(102, 76, 78, 58, 255),
+    Edge::new(98, 130, 131, 100, 255), Edge::new(114, 123, 125, 95, 255), Edge::new(110, 44, 45, 32, 255),
+    Edge::new(114, 1, 95, 65535, 18), Edge::new(97, 79, 80, 59, 255), Edge::new(109, 35, 37, 26, 255),
+    Edge::new(115, 95, 101, 76, 255), Edge::new(120, 95, 105, 79, 255), Edge::new(117, 116, 118, 89, 255),
+    Edge::new(98, 1, 11, 65535, 3), Edge::new(105, 89, 91, 65535, 8), Edge::new(97, 63, 64, 47, 255),
+    Edge::new(105, 1, 63, 65535, 0), Edge::new(105, 73, 75, 56, 255), Edge::new(97, 1, 2, 65535, 9),
+    Edge::new(108, 95, 99, 74, 255), Edge::new(108, 1, 68, 65535, 10), Edge::new(110, 20, 22, 15, 255),
+    Edge::new(111, 2, 8, 5, 255), Edge::new(108, 26, 28, 20, 255), Edge::new(102, 18, 20, 65535, 1),
+    Edge::new(110, 85, 87, 65, 255), Edge::new(102, 63, 66, 49, 255), Edge::new(108, 48, 49, 35, 255),
+    Edge::new(117, 34, 53, 39, 255), Edge::new(110, 18, 23, 16, 255), Edge::new(120, 68, 72, 54, 255),
+    Edge::new(101, 34, 42, 30, 255), Edge::new(104, 1, 60, 65535, 0), Edge::new(120, 114, 127, 97, 255),
+    Edge::new(118, 79, 88, 66, 255), Edge::new(116, 106, 110, 83, 255), Edge::new(111, 1, 79, 65535, 3),
+    Edge::new(99, 63, 65, 48, 255), Edge::new(116, 44, 46, 33, 255), Edge::new(115, 60, 62, 46, 255),
+    Edge::new(116, 95, 102, 65535, 0), Edge::new(97, 91, 92, 68, 255), Edge::new(105, 123, 124, 94, 255),
+    Edge::new(115, 34, 52, 38, 255), Edge::new(112, 1, 89, 65535, 0), Edge::new(101, 2, 5, 2, 255),
+    Edge::new(115, 106, 109, 82, 255), Edge::new(110, 68, 70, 52, 255), Edge::new(114, 91, 93, 69, 255),
+    Edge::new(116, 2, 9, 6, 255), Edge::new(114, 34, 51, 37, 255), Edge::new(116, 79, 85, 65535, 9),
+    Edge::new(117, 68, 71, 53, 255), Edge::new(120, 35, 38, 27, 255), Edge::new(116, 89, 94, 70, 255),
+    Edge::new(101, 1, 34, 65535, 3), Edge::new(121, 106, 113, 86, 255), Edge::new(99, 2, 4, 1, 255),
+    Edge::new(97, 35, 36, 25, 255), Edge::new(115, 12, 14, 9, 255), Edge::new(116, 1, 114, 65535, 9),
+    Edge::new(105, 106, 108, 81, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+    Edge::new(105, 102, 104, 78, 255),
 ];
 static EDGE_DISPLACEMENTS: [u16; 128] = [
-    53, 1, 65511, 65508, 65464, 65491, 6, 65510, 65485, 0, 65532, 65509, 65531, 0, 64, 65492, 58, 8, 34, 65498, 0, 32,
-    0, 0, 76, 0, 65505, 32, 8, 36, 0, 65499, 0, 0, 65503, 83, 65517, 79, 65484, 65492, 82, 65513, 65531, 0, 17, 0, 0,
-    16, 65477, 0, 0, 65531, 52, 10, 3, 0, 65520, 51, 19, 16, 0, 0, 65499, 56, 65533, 0, 0, 19, 0, 4, 0, 0, 65533,
-    65511, 0, 65511, 0, 0, 28, 0, 65535, 65510, 46, 65523, 65489, 8, 65512, 110, 65522, 70, 50, 0, 14, 0, 65529, 107,
-    0, 97, 16, 15, 45, 114, 19, 0, 0, 43, 0, 96, 9, 0, 71, 65533, 0, 0, 65495, 0, 118, 0, 60, 9, 118, 28, 0, 0, 65523,
-    40, 0, 29,
+    57, 65521, 65516, 0, 58, 39, 65527, 65494, 65497, 65483, 65532, 65526, 65491, 65523, 0, 65497, 0, 65506, 65512,
+    69, 21, 0, 0, 65499, 65502, 3, 65502, 0, 10, 25, 0, 0, 11, 55, 0, 76, 65471, 65, 0, 27, 0, 0, 3, 0, 0, 0, 34, 0,
+    65499, 16, 84, 65523, 0, 87, 2, 65516, 65521, 65524, 2, 2, 0, 28, 3, 0, 14, 26, 57, 0, 65517, 65468, 0, 0, 74, 0,
+    14, 65506, 0, 0, 30, 95, 0, 65492, 65523, 0, 0, 65475, 0, 75, 65, 74, 60, 6, 65535, 97, 7, 65494, 56, 18, 0, 68,
+    0, 0, 9, 0, 107, 33, 114, 0, 11, 100, 0, 6, 0, 106, 13, 0, 0, 0, 0, 0, 117, 28, 0, 55, 8, 65517, 39, 65526,
 ];
-static WORDED_ROWS: [Rule; 104] = [
+static WORDED_ROWS: [Rule; 106] = [
     Rule::new(90, 0, 0, 1, 65535), Rule::new(93, 0, 31, 1, 65535), Rule::new(41, 0, 62, 1, 65535),
     Rule::new(29, 0, 82, 1, 65535), Rule::new(91, 0, 107, 1, 65535), Rule::new(3, 0, 134, 1, 65535),
-    Rule::new(87, 0, 166, 1, 65535), Rule::new(51, 0, 193, 1, 65535), Rule::new(14, 0, 221, 1, 65535),
-    Rule::new(86, 0, 245, 1, 65535), Rule::new(80, 0, 272, 1, 65535), Rule::new(103, 0, 296, 1, 65535),
-    Rule::new(92, 0, 325, 1, 65535), Rule::new(12, 0, 351, 1, 65535), Rule::new(70, 0, 381, 1, 65535),
-    Rule::new(102, 0, 404, 1, 65535), Rule::new(104, 0, 449, 1, 65535), Rule::new(54, 0, 487, 1, 65535),
-    Rule::new(8, 0, 515, 1, 65535), Rule::new(9, 0, 530, 1, 65535), Rule::new(65, 0, 545, 1, 65535),
-    Rule::new(47, 0, 578, 1, 65535), Rule::new(96, 0, 603, 1, 65535), Rule::new(62, 0, 633, 1, 65535),
-    Rule::new(37, 0, 661, 1, 65535), Rule::new(36, 0, 691, 1, 65535), Rule::new(35, 0, 717, 1, 65535),
-    Rule::new(6, 0, 743, 1, 65535), Rule::new(55, 0, 763, 1, 65535), Rule::new(56, 0, 790, 1, 65535),
-    Rule::new(43, 0, 807, 1, 65535), Rule::new(28, 0, 836, 1, 65535), Rule::new(97, 0, 870, 1, 65535),
-    Rule::new(50, 0, 894, 1, 65535), Rule::new(22, 0, 923, 1, 65535), Rule::new(57, 0, 955, 1, 65535),
-    Rule::new(21, 0, 972, 1, 65535), Rule::new(26, 0, 1006, 1, 65535), Rule::new(32, 0, 1032, 1, 65535),
-    Rule::new(13, 0, 1049, 1, 65535), Rule::new(59, 0, 1078, 1, 65535), Rule::new(60, 0, 1116, 1, 65535),
-    Rule::new(42, 0, 1143, 1, 65535), Rule::new(72, 0, 1162, 1, 65535), Rule::new(25, 0, 1190, 1, 65535),
-    Rule::new(77, 0, 1212, 1, 65535), Rule::new(4, 0, 1236, 1, 65535), Rule::new(81, 0, 1258, 1, 65535),
-    Rule::new(19, 0, 1286, 1, 65535), Rule::new(85, 0, 1306, 1, 65535), Rule::new(84, 0, 1337, 1, 65535),
-    Rule::new(82, 0, 1372, 1, 65535), Rule::new(24, 0, 1405, 1, 65535), Rule::new(34, 0, 1424, 1, 65535),
-    Rule::new(15, 0, 1448, 1, 65535), Rule::new(88, 0, 1473, 1, 65535), Rule::new(11, 0, 1499, 1, 65535),
-    Rule::new(16, 0, 1521, 1, 65535), Rule::new(75, 0, 1544, 1, 65535), Rule::new(40, 0, 1572, 1, 65535),
-    Rule::new(44, 0, 1596, 1, 65535), Rule::new(58, 0, 1620, 1, 65535), Rule::new(73, 0, 1651, 1, 65535),
-    Rule::new(67, 0, 1683, 1, 65535), Rule::new(89, 0, 1710, 1, 65535), Rule::new(1, 0, 1734, 1, 65535),
-    Rule::new(74, 0, 1747, 1, 65535), Rule::new(94, 0, 1773, 1, 65535), Rule::new(76, 0, 1800, 1, 65535),
-    Rule::new(33, 0, 1827, 1, 65535), Rule::new(48, 0, 1855, 1, 65535), Rule::new(71, 0, 1889, 1, 65535),
-    Rule::new(20, 0, 1923, 1, 65535), Rule::new(10, 0, 1954, 1, 65535), Rule::new(49, 0, 1974, 1, 65535),
-    Rule::new(45, 0, 2003, 1, 65535), Rule::new(17, 0, 2026, 1, 65535), Rule::new(39, 0, 2049, 1, 65535),
-    Rule::new(83, 0, 2076, 1, 65535), Rule::new(98, 0, 2107, 1, 65535), Rule::new(100, 0, 2133, 1, 65535),
-    Rule::new(5, 0, 2158, 1, 65535), Rule::new(99, 0, 2183, 1, 65535), Rule::new(31, 0, 2211, 1, 65535),
-    Rule::new(18, 0, 2234, 1, 65535), Rule::new(68, 0, 2261, 1, 65535), Rule::new(46, 0, 2290, 1, 65535),
-    Rule::new(52, 0, 2312, 1, 65535), Rule::new(27, 0, 2342, 1, 65535), Rule::new(101, 0, 2365, 1, 65535),
-    Rule::new(69, 0, 2390, 1, 65535), Rule::new(7, 0, 2416, 1, 65535), Rule::new(66, 0, 2446, 1, 65535),
-    Rule::new(23, 0, 2475, 1, 65535), Rule::new(63, 0, 2498, 1, 65535), Rule::new(38, 0, 2525, 1, 65535),
-    Rule::new(53, 0, 2548, 1, 65535), Rule::new(64, 0, 2578, 1, 65535), Rule::new(2, 0, 2603, 1, 65535),
-    Rule::new(95, 0, 2628, 1, 65535), Rule::new(30, 0, 2644, 1, 65535), Rule::new(78, 0, 2660, 1, 65535),
-    Rule::new(61, 0, 2686, 1, 65535), Rule::new(79, 0, 2709, 1, 65535),
+    Rule::new(87, 0, 166, 1, 65535), Rule::new(51, 0, 193, 1, 65535), Rule::new(105, 0, 221, 1, 65535),
+    Rule::new(14, 0, 251, 1, 65535), Rule::new(86, 0, 275, 1, 65535), Rule::new(80, 0, 302, 1, 65535),
+    Rule::new(103, 0, 326, 1, 65535), Rule::new(92, 0, 355, 1, 65535), Rule::new(12, 0, 381, 1, 65535),
+    Rule::new(70, 0, 411, 1, 65535), Rule::new(102, 0, 434, 1, 65535), Rule::new(104, 0, 479, 1, 65535),
+    Rule::new(54, 0, 517, 1, 65535), Rule::new(8, 0, 545, 1, 65535), Rule::new(9, 0, 560, 1, 65535),
+    Rule::new(65, 0, 575, 1, 65535), Rule::new(47, 0, 608, 1, 65535), Rule::new(96, 0, 633, 1, 65535),
+    Rule::new(62, 0, 663, 1, 65535), Rule::new(37, 0, 691, 1, 65535), Rule::new(36, 0, 721, 1, 65535),
+    Rule::new(35, 0, 747, 1, 65535), Rule::new(6, 0, 773, 1, 65535), Rule::new(55, 0, 793, 1, 65535),
+    Rule::new(56, 0, 820, 1, 65535), Rule::new(106, 0, 837, 1, 65535), Rule::new(43, 0, 860, 1, 65535),
+    Rule::new(28, 0, 889, 1, 65535), Rule::new(97, 0, 923, 1, 65535), Rule::new(50, 0, 947, 1, 65535),
+    Rule::new(22, 0, 976, 1, 65535), Rule::new(57, 0, 1008, 1, 65535), Rule::new(21, 0, 1025, 1, 65535),
+    Rule::new(26, 0, 1059, 1, 65535), Rule::new(32, 0, 1085, 1, 65535), Rule::new(13, 0, 1102, 1, 65535),
+    Rule::new(59, 0, 1131, 1, 65535), Rule::new(60, 0, 1169, 1, 65535), Rule::new(42, 0, 1196, 1, 65535),
+    Rule::new(72, 0, 1215, 1, 65535), Rule::new(25, 0, 1243, 1, 65535), Rule::new(77, 0, 1265, 1, 65535),
+    Rule::new(4, 0, 1289, 1, 65535), Rule::new(81, 0, 1311, 1, 65535), Rule::new(19, 0, 1339, 1, 65535),
+    Rule::new(85, 0, 1359, 1, 65535), Rule::new(84, 0, 1390, 1, 65535), Rule::new(82, 0, 1425, 1, 65535),
+    Rule::new(24, 0, 1458, 1, 65535), Rule::new(34, 0, 1477, 1, 65535), Rule::new(15, 0, 1501, 1, 65535),
+    Rule::new(88, 0, 1526, 1, 65535), Rule::new(11, 0, 1552, 1, 65535), Rule::new(16, 0, 1574, 1, 65535),
+    Rule::new(75, 0, 1597, 1, 65535), Rule::new(40, 0, 1625, 1, 65535), Rule::new(44, 0, 1649, 1, 65535),
+    Rule::new(58, 0, 1673, 1, 65535), Rule::new(73, 0, 1704, 1, 65535), Rule::new(67, 0, 1736, 1, 65535),
+    Rule::new(89, 0, 1763, 1, 65535), Rule::new(1, 0, 1787, 1, 65535), Rule::new(74, 0, 1800, 1, 65535),
+    Rule::new(94, 0, 1826, 1, 65535), Rule::new(76, 0, 1853, 1, 65535), Rule::new(33, 0, 1880, 1, 65535),
+    Rule::new(48, 0, 1908, 1, 65535), Rule::new(71, 0, 1942, 1, 65535), Rule::new(20, 0, 1976, 1, 65535),
+    Rule::new(10, 0, 2007, 1, 65535), Rule::new(49, 0, 2027, 1, 65535), Rule::new(45, 0, 2056, 1, 65535),
+    Rule::new(17, 0, 2079, 1, 65535), Rule::new(39, 0, 2102, 1, 65535), Rule::new(83, 0, 2129, 1, 65535),
+    Rule::new(98, 0, 2160, 1, 65535), Rule::new(100, 0, 2186, 1, 65535), Rule::new(5, 0, 2211, 1, 65535),
+    Rule::new(99, 0, 2236, 1, 65535), Rule::new(31, 0, 2264, 1, 65535), Rule::new(18, 0, 2287, 1, 65535),
+    Rule::new(68, 0, 2314, 1, 65535), Rule::new(46, 0, 2343, 1, 65535), Rule::new(52, 0, 2365, 1, 65535),
+    Rule::new(27, 0, 2395, 1, 65535), Rule::new(101, 0, 2418, 1, 65535), Rule::new(69, 0, 2443, 1, 65535),
+    Rule::new(7, 0, 2469, 1, 65535), Rule::new(66, 0, 2499, 1, 65535), Rule::new(23, 0, 2528, 1, 65535),
+    Rule::new(63, 0, 2551, 1, 65535), Rule::new(38, 0, 2578, 1, 65535), Rule::new(53, 0, 2601, 1, 65535),
+    Rule::new(64, 0, 2631, 1, 65535), Rule::new(2, 0, 2656, 1, 65535), Rule::new(95, 0, 2681, 1, 65535),
+    Rule::new(30, 0, 2697, 1, 65535), Rule::new(78, 0, 2713, 1, 65535), Rule::new(61, 0, 2739, 1, 65535),
+    Rule::new(79, 0, 2762, 1, 65535),
 ];
-static WORDINGS: [u8; 2732] = *b"\
+static WORDINGS: [u8; 2785] = *b"\
 \x1eServerTagAlreadyExistException\
 \x1eNoRebalanceInProgressException\
 \x13LogStorageException\
@@ -359,6 +364,7 @@ static WORDINGS: [u8; 2732] = *b"\
 \x1fCoordinatorEpochFencedException\
 \x1aInvalidAlterTableException\
 \x1bNonPrimaryKeyTableException\
+\x1dInvalidBucketRoutingException\
 \x17InvalidBucketsException\
 \x1aIneligibleReplicaException\
 \x17TooManyBucketsException\
@@ -381,6 +387,7 @@ static WORDINGS: [u8; 2732] = *b"\
 \x13DisconnectException\
 \x1aFencedLeaderEpochException\
 \x10TimeoutException\
+\x16BucketRescaleException\
 \x1cNotLeaderOrFollowerException\
 \x21TabletServerNotAvailableException\
 \x17ScannerExpiredException\
@@ -461,7 +468,7 @@ pub(crate) const RULES: Rules = Rules {
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 127, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 104] = [
+static META: [Meta; 106] = [
     Meta::new(1, 0x3a801, 0, 0, 65535, 5, 0),
     Meta::new(2, 0x19221, 0, 0, 65535, 12, 0),
     Meta::new(3, 0x59812, 0, 0, 65535, 130, 0),
@@ -528,7 +535,7 @@ static META: [Meta; 104] = [
     Meta::new(64, 0x43a414, 0, 0, 65535, 43, 0),
     Meta::new(65, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(66, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(67, 0x3560b, 0, 0, 65535, 2, 0),
+    Meta::new(67, 0x103660b, 0, 0, 65535, 2, 0),
     Meta::new(68, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(69, 0x39603, 0, 0, 65535, 34, 0),
     Meta::new(70, 0x39602, 0, 0, 65535, 22, 0),
@@ -565,20 +572,22 @@ static META: [Meta; 104] = [
     Meta::new(101, 0x104a221, 0, 0, 65535, 28, 0),
     Meta::new(102, 0x59721, 0, 0, 65535, 28, 0),
     Meta::new(103, 0x104221f, 0, 0, 65535, 11, 0),
-    Meta::new(104, 0x3521f, 0, 0, 65535, 11, 0),
+    Meta::new(104, 0x103621f, 0, 0, 65535, 11, 0),
+    Meta::new(105, 0x536415, 0, 0, 65535, 116, 0),
+    Meta::new(106, 0x15315, 0, 0, 65535, 116, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 104] = Attributes::column(&META);
-static NODES: [Node; 104] = [
-    Node::new(10, 65535, 6, 91), Node::new(55, 65535, 23, 23), Node::new(65535, 65535, 0, 0),
-    Node::new(65535, 65535, 1, 1), Node::new(10, 65535, 92, 92), Node::new(23, 65535, 11, 11),
-    Node::new(65535, 65535, 2, 2), Node::new(10, 65535, 93, 93), Node::new(65535, 65535, 3, 4),
-    Node::new(8, 65535, 4, 4), Node::new(65535, 65535, 5, 98), Node::new(65535, 65535, 99, 99),
-    Node::new(10, 65535, 94, 94), Node::new(10, 65535, 95, 95), Node::new(23, 65535, 12, 18),
+pub(crate) static ATTRIBUTES: [Attributes; 106] = Attributes::column(&META);
+static NODES: [Node; 106] = [
+    Node::new(10, 65535, 6, 92), Node::new(55, 65535, 23, 23), Node::new(65535, 65535, 0, 0),
+    Node::new(65535, 65535, 1, 1), Node::new(10, 65535, 93, 93), Node::new(23, 65535, 11, 11),
+    Node::new(65535, 65535, 2, 2), Node::new(10, 65535, 94, 94), Node::new(65535, 65535, 3, 4),
+    Node::new(8, 65535, 4, 4), Node::new(65535, 65535, 5, 99), Node::new(65535, 65535, 100, 100),
+    Node::new(10, 65535, 95, 95), Node::new(10, 65535, 96, 96), Node::new(23, 65535, 12, 18),
     Node::new(0, 65535, 7, 8), Node::new(0, 65535, 9, 9), Node::new(14, 65535, 13, 13),
-    Node::new(65535, 65535, 100, 100), Node::new(10, 65535, 96, 96), Node::new(10, 65535, 97, 97),
-    Node::new(22, 65535, 102, 102), Node::new(65535, 65535, 101, 102), Node::new(0, 65535, 10, 31),
+    Node::new(65535, 65535, 101, 101), Node::new(10, 65535, 97, 97), Node::new(10, 65535, 98, 98),
+    Node::new(22, 65535, 103, 103), Node::new(65535, 65535, 102, 103), Node::new(0, 65535, 10, 31),
     Node::new(0, 65535, 32, 32), Node::new(0, 65535, 33, 33), Node::new(14, 65535, 14, 14),
-    Node::new(0, 65535, 34, 34), Node::new(65535, 65535, 103, 103), Node::new(10, 65535, 98, 98),
+    Node::new(0, 65535, 34, 34), Node::new(65535, 65535, 104, 104), Node::new(10, 65535, 99, 99),
     Node::new(0, 65535, 35, 35), Node::new(14, 65535, 15, 15), Node::new(0, 65535, 36, 36),
     Node::new(23, 65535, 19, 19), Node::new(0, 65535, 37, 37), Node::new(0, 65535, 38, 38),
     Node::new(0, 65535, 39, 39), Node::new(0, 65535, 40, 40), Node::new(0, 65535, 41, 41),
@@ -603,7 +612,8 @@ static NODES: [Node; 104] = [
     Node::new(0, 65535, 84, 84), Node::new(0, 65535, 85, 85), Node::new(0, 65535, 86, 86),
     Node::new(0, 65535, 87, 87), Node::new(0, 65535, 88, 88), Node::new(0, 65535, 89, 89),
     Node::new(0, 65535, 90, 90), Node::new(23, 65535, 29, 29), Node::new(0, 65535, 91, 91),
-    Node::new(23, 65535, 30, 30), Node::new(23, 65535, 31, 31),
+    Node::new(23, 65535, 30, 30), Node::new(23, 65535, 31, 31), Node::new(0, 65535, 92, 92),
+    Node::new(65535, 65535, 105, 105),
 ];
 pub(crate) static NAMES: Strings = Strings::new("\
 ApiException\0\
@@ -710,14 +720,16 @@ DiskWriteLockedException\0\
 InsufficientKvLeaderReplicaCapacityException\0\
 StorageBackpressureException\0\
 HistoricalPartitionThrottledException\0\
+InvalidBucketRoutingException\0\
+BucketRescaleException\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 105] = [
+static NAMES_AT: [u32; 107] = [
     0, 13, 38, 70, 92, 117, 137, 167, 182, 197, 217, 239, 269, 298, 322, 347, 370, 393, 420, 440, 471, 505, 537, 560,
     579, 601, 627, 650, 684, 709, 725, 748, 765, 793, 817, 843, 869, 899, 922, 949, 973, 993, 1012, 1041, 1065, 1088,
     1110, 1135, 1169, 1198, 1227, 1255, 1285, 1315, 1343, 1370, 1387, 1404, 1435, 1473, 1500, 1523, 1551, 1578, 1603,
     1636, 1665, 1692, 1721, 1747, 1770, 1804, 1832, 1864, 1890, 1918, 1945, 1969, 1995, 2018, 2042, 2070, 2103, 2134,
     2169, 2200, 2227, 2254, 2280, 2304, 2335, 2362, 2388, 2419, 2446, 2462, 2492, 2516, 2542, 2570, 2595, 2620, 2665,
-    2694, 2732,
+    2694, 2732, 2762, 2785,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 static TEXTS: Strings = Strings::new("", &[]);
@@ -825,17 +837,19 @@ too many scans are open on the bucket or server; close some of them or retry lat
 the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying\0\
 the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed\0\
 the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying\0\
-too many lookups in historical partitions are in flight; retry after at least 100 ms\0\
+too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying\0\
+the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying\0\
+the partition's bucket count differs from the one that the writer assumed, so the record was not sent; retry with the same writer\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 105] = [
+static MESSAGES_AT: [u32; 107] = [
     0, 105, 206, 283, 436, 500, 592, 666, 755, 855, 910, 1013, 1068, 1159, 1218, 1305, 1377, 1426, 1500, 1573, 1642,
     1717, 1785, 1876, 1962, 2035, 2091, 2166, 2235, 2290, 2369, 2490, 2598, 2698, 2842, 2899, 2951, 3063, 3117, 3189,
     3330, 3416, 3517, 3634, 3703, 3858, 3957, 4007, 4139, 4190, 4256, 4329, 4474, 4643, 4728, 4787, 4905, 5001, 5080,
     5214, 5350, 5464, 5600, 5680, 5779, 5870, 5962, 6076, 6141, 6216, 6301, 6372, 6456, 6547, 6650, 6755, 6860, 6976,
     7055, 7135, 7213, 7297, 7351, 7445, 7509, 7656, 7759, 7831, 7922, 7973, 8035, 8099, 8249, 8310, 8380, 8468, 8530,
-    8606, 8704, 8777, 8860, 9012, 9119, 9264, 9349,
+    8606, 8704, 8777, 8860, 9012, 9119, 9264, 9427, 9579, 9709,
 ];
-static NAME_SLOTS: [Slot; 109] = [
+static NAME_SLOTS: [Slot; 111] = [
     Slot::new(843, 25, 35), Slot::new(117, 19, 5), Slot::new(993, 18, 41), Slot::new(269, 28, 12),
     Slot::new(1523, 27, 61), Slot::new(2419, 26, 93), Slot::new(1747, 22, 69), Slot::new(0, 12, 0),
     Slot::new(2542, 27, 98), Slot::new(137, 29, 6), Slot::new(2042, 27, 80), Slot::new(1255, 29, 51),
@@ -859,17 +873,18 @@ static NAME_SLOTS: [Slot; 109] = [
     Slot::new(1832, 31, 72), Slot::new(1227, 27, 50), Slot::new(1918, 26, 75), Slot::new(2362, 25, 91),
     Slot::new(2446, 15, 94), Slot::new(725, 22, 30), Slot::new(2169, 30, 84), Slot::new(793, 23, 33),
     Slot::new(560, 18, 23), Slot::new(579, 21, 24), Slot::new(748, 16, 31), Slot::new(1692, 28, 67),
-    Slot::new(1198, 28, 49), Slot::new(167, 14, 7), Slot::new(393, 26, 17), Slot::new(601, 25, 25),
-    Slot::new(1551, 26, 62), Slot::new(2388, 30, 92), Slot::new(1315, 27, 53), Slot::new(817, 25, 34),
-    Slot::new(2103, 30, 82), Slot::new(1603, 32, 64), Slot::new(505, 31, 21), Slot::new(347, 22, 15),
-    Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(1198, 28, 49), Slot::new(167, 14, 7), Slot::new(393, 26, 17), Slot::new(2732, 29, 104),
+    Slot::new(601, 25, 25), Slot::new(1551, 26, 62), Slot::new(2388, 30, 92), Slot::new(1315, 27, 53),
+    Slot::new(817, 25, 34), Slot::new(2103, 30, 82), Slot::new(1603, 32, 64), Slot::new(505, 31, 21),
+    Slot::new(347, 22, 15), Slot::new(2762, 22, 105), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(0, 12, 0), Slot::new(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
     0, 65512, 0, 0, 5, 0, 28, 22, 0, 22, 3, 0, 0, 65535, 13, 0, 0, 56, 0, 65528, 0, 0, 44, 61, 65515, 0, 0, 10, 0, 0,
     57, 0, 22, 0, 65516, 37, 0, 21, 30, 65535, 0, 0, 0, 17, 0, 22, 65511, 23, 67, 53, 0, 67, 29, 0, 0, 76, 0, 48,
     65527, 65524, 18, 0, 56, 65523, 65526, 65508, 0, 9, 65530, 0, 0, 73, 0, 33, 0, 0, 56, 26, 65515, 68, 57, 0, 0, 0,
-    54, 67, 0, 32, 0, 4, 0, 75, 0, 52, 65533, 0, 65511, 0, 31, 52, 0, 73, 19, 0, 90, 0, 68, 0, 41, 67, 65525, 91, 0,
-    0, 16, 56, 88, 0, 100, 65528, 0, 0, 100, 0, 57, 0, 81, 0,
+    54, 67, 0, 32, 0, 4, 0, 75, 0, 52, 65533, 0, 65511, 0, 31, 52, 0, 73, 19, 0, 90, 0, 68, 39, 42, 68, 65525, 92, 0,
+    0, 16, 57, 89, 0, 101, 65528, 0, 0, 101, 0, 58, 0, 82, 71,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) const NAME_INDEX: NameIndex = NameIndex {
@@ -882,7 +897,7 @@ pub(crate) const NAME_INDEX: NameIndex = NameIndex {
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fluss_java",
-    source: "apache/fluss Errors.java and exception classes 545c55390 (1.0-SNAPSHOT)",
+    source: "apache/fluss Errors.java and exception classes 545c55390 (1.0-SNAPSHOT); fluss-client 1.0.0",
     indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,

@@ -13,6 +13,10 @@
 //! the request. In a cluster, it is true only for a publish to a stream with one replica, because requests to the JetStream
 //! API change replicated metadata. It is false if a second stream, such as one behind a leaf node, captures the subject.
 //!
+//! An error in a fast batch describes one message, and the earlier ones remain stored, so state `several_steps` for the
+//! batch as a whole. An invalid configuration is *not applied* only if all servers run the same release with the same
+//! limits. The errors in the status of a mirror or source do not describe the request that created the stream.
+//!
 //! At most a consumer, an atomic batch or a fast batch is lost. The connection always stays open.
 //!
 //! nats.c sets 10076 itself when there are no responders, so in C it does not prove that JetStream is

@@ -75,7 +75,7 @@ pub const MSG_ALREADY_ACKD_ERROR: Code = Code::new(DOMAIN, 29);
 pub const NATS_JS_ERRORS_ERROR: Code = Code::new(DOMAIN, 30);
 /// `APIError`: the JetStream API returned an error; check its `err_code`.
 pub const API_ERROR: Code = Code::new(DOMAIN, 31);
-/// `ServiceUnavailableError`: JetStream is unavailable or could not store the message; use the `err_code`, or check whether the write was applied.
+/// `ServiceUnavailableError`: JetStream is unavailable, as during an election, or could not store the message; retry after a delay unless the `err_code` says otherwise, and verify any write first.
 pub const SERVICE_UNAVAILABLE_ERROR: Code = Code::new(DOMAIN, 32);
 /// `ServerError`: JetStream returned status 500, which includes configuration errors; check the `err_code`, and verify any write before retrying.
 pub const SERVER_ERROR: Code = Code::new(DOMAIN, 33);
@@ -816,7 +816,7 @@ the message is not from JetStream; use acks and metadata only on JetStream messa
 the message was already acknowledged; acknowledge each message only once\0\
 JetStream or its client failed; check the exception's subclass, and verify any write before retrying\0\
 the JetStream API returned an error; check its `err_code`\0\
-JetStream is unavailable or could not store the message; use the `err_code`, or check whether the write was applied\0\
+JetStream is unavailable, as during an election, or could not store the message; retry after a delay unless the `err_code` says otherwise, and verify any write first\0\
 JetStream returned status 500, which includes configuration errors; check the `err_code`, and verify any write before retrying\0\
 the stream, consumer or message does not exist; check the `err_code` to find out which one, then create it or check the name\0\
 JetStream rejected the request, for example because a compare-and-set failed; check the `err_code`\0\
@@ -888,11 +888,11 @@ a bucket with this name has a different configuration; open or update that bucke
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 101] = [
     0, 116, 217, 323, 425, 517, 630, 719, 812, 856, 968, 1009, 1064, 1140, 1213, 1338, 1389, 1511, 1626, 1706, 1803,
-    1891, 1995, 2069, 2134, 2204, 2322, 2449, 2533, 2606, 2707, 2765, 2881, 3008, 3133, 3232, 3349, 3454, 3556, 3641,
-    3735, 3790, 3846, 3945, 4012, 4078, 4180, 4239, 4303, 4372, 4450, 4495, 4570, 4621, 4700, 4757, 4811, 4875, 4964,
-    5052, 5109, 5197, 5280, 5382, 5475, 5562, 5647, 5722, 5824, 5890, 5968, 6086, 6159, 6234, 6306, 6391, 6476, 6553,
-    6637, 6710, 6821, 6949, 7029, 7108, 7191, 7262, 7364, 7429, 7540, 7637, 7698, 7770, 7839, 7877, 7955, 8034, 8097,
-    8215, 8327, 8433, 8484,
+    1891, 1995, 2069, 2134, 2204, 2322, 2449, 2533, 2606, 2707, 2765, 2931, 3058, 3183, 3282, 3399, 3504, 3606, 3691,
+    3785, 3840, 3896, 3995, 4062, 4128, 4230, 4289, 4353, 4422, 4500, 4545, 4620, 4671, 4750, 4807, 4861, 4925, 5014,
+    5102, 5159, 5247, 5330, 5432, 5525, 5612, 5697, 5772, 5874, 5940, 6018, 6136, 6209, 6284, 6356, 6441, 6526, 6603,
+    6687, 6760, 6871, 6999, 7079, 7158, 7241, 7312, 7414, 7479, 7590, 7687, 7748, 7820, 7889, 7927, 8005, 8084, 8147,
+    8265, 8377, 8483, 8534,
 ];
 static NAME_SLOTS: [Slot; 184] = [
     Slot::new(648, 25, 35), Slot::new(3694, 34, 53), Slot::new(1428, 15, 74), Slot::new(2840, 29, 27),

@@ -8,7 +8,7 @@
 //! Almost all statuses are responses to reads (pulls and direct gets). At most a deleted consumer or an
 //! interrupted snapshot is lost, and the connection always stays open. Note that 503 has no description,
 //! that 409 covers permanent, transient and normal ends of a pull, and that 408 from a direct get means a
-//! bad request, not a timeout.
+//! bad request, not a timeout. A pull may have delivered messages before the status that ends it.
 
 use crate::table::parts::*;
 

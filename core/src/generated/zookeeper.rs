@@ -13,6 +13,9 @@
 //! The verdicts assume that the request was sent once, as the Java and C clients and kazoo's plain calls do. Curator and
 //! `KazooRetry` resend a write after a connection loss, and can then report NODEEXISTS for a node that they created
 //! themselves. State the fact `resent` for them, and `several_steps` for a call that creates parents or deletes children.
+//!
+//! Classify the result of a multi as a whole. In a failed multi, the operations that were rolled back have the code 0,
+//! which is a success without the context [`IN_MULTI`]. The operations of a read-only multi fail independently.
 
 #[path = "../systems/zookeeper.rs"]
 mod client;

@@ -52,7 +52,7 @@ final class Tables {
     static final Table FLUSS = fluss();
 
     private static Table fluss() {
-        Table t = new Table(Domain.FLUSS, -2, 73, (n, context) ->
+        Table t = new Table(Domain.FLUSS, -2, 74, (n, context) ->
                 0x8000a801);
         t.row(-2, 0, 0x1a801, "CLIENT_ERROR", "the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying");
         t.row(-2, 16, 0x51541c, "CLIENT_ERROR", "the writer is closed and did not accept the record; create a new writer");
@@ -113,7 +113,8 @@ final class Tables {
         t.row(33, 0, 0x43a414, "UNKNOWN_WRITER_ID_EXCEPTION", "the writer ID was reset after an attempt with an unknown outcome; verify the write before retrying");
         t.row(34, 0, 0x39602, "INVALID_COLUMN_PROJECTION", "the projected columns are empty, unordered, duplicated or out of range; fix the projection");
         t.row(35, 0, 0x39602, "INVALID_TARGET_COLUMN", "a partial update omits the key or includes an auto-increment column; fix the target columns");
-        t.row(36, 0, 0x3560b, "PARTITION_NOT_EXISTS", "the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition");
+        t.row(36, 0, 0x103660b, "PARTITION_NOT_EXISTS", "the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition");
+        t.row(36, 16, 0x1660b, "PARTITION_NOT_EXISTS", "the partition disappeared while the writer had records for it, which may have been sent; verify the write before retrying");
         t.row(37, 0, 0x39602, "TABLE_NOT_PARTITIONED_EXCEPTION", "the table is not partitioned; remove the partition from the call");
         t.row(38, 0, 0x39603, "INVALID_TIMESTAMP_EXCEPTION", "the timestamp is later than the newest known one; use an earlier timestamp");
         t.row(39, 0, 0x39602, "INVALID_CONFIG_EXCEPTION", "a table or client option has an invalid value; check which values the option accepts");
@@ -150,14 +151,15 @@ final class Tables {
         t.row(70, 0, 0x104a221, "DISK_WRITE_LOCKED", "the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying");
         t.row(71, 0, 0x59721, "INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY", "the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed");
         t.row(72, 0, 0x104221f, "STORAGE_BACKPRESSURE_EXCEPTION", "the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying");
-        t.row(73, 0, 0x3521f, "HISTORICAL_PARTITION_THROTTLED", "too many lookups in historical partitions are in flight; retry after at least 100 ms");
+        t.row(73, 0, 0x103621f, "HISTORICAL_PARTITION_THROTTLED", "too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying");
+        t.row(74, 0, 0x536415, "INVALID_BUCKET_ROUTING", "the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying");
         return t;
     }
 
     static final Table FLUSS_JAVA = fluss_java();
 
     private static Table fluss_java() {
-        Table t = new Table(Domain.FLUSS_JAVA, 1, 104, (n, context) ->
+        Table t = new Table(Domain.FLUSS_JAVA, 1, 106, (n, context) ->
                 0x8000a801);
         t.row(1, 0, 0x3a801, "ApiException", "an API call failed; check the exception subclass or the error code, and verify any write before retrying");
         t.row(2, 0, 0x19221, "BufferExhaustedException", "the write buffer stayed full, so nothing was sent; reduce the write rate or increase the buffer size");
@@ -225,7 +227,7 @@ final class Tables {
         t.row(64, 0, 0x43a414, "UnknownWriterIdException", "the writer ID was reset after an attempt with an unknown outcome; verify the write before retrying");
         t.row(65, 0, 0x39602, "InvalidColumnProjectionException", "the projected columns are empty, unordered, duplicated or out of range; fix the projection");
         t.row(66, 0, 0x39602, "InvalidTargetColumnException", "a partial update omits the key or includes an auto-increment column; fix the target columns");
-        t.row(67, 0, 0x3560b, "PartitionNotExistException", "the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition");
+        t.row(67, 0, 0x103660b, "PartitionNotExistException", "the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition");
         t.row(68, 0, 0x39602, "TableNotPartitionedException", "the table is not partitioned; remove the partition from the call");
         t.row(69, 0, 0x39603, "InvalidTimestampException", "the timestamp is later than the newest known one; use an earlier timestamp");
         t.row(70, 0, 0x39602, "InvalidConfigException", "a table or client option has an invalid value; check which values the option accepts");
@@ -262,7 +264,9 @@ final class Tables {
         t.row(101, 0, 0x104a221, "DiskWriteLockedException", "the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying");
         t.row(102, 0, 0x59721, "InsufficientKvLeaderReplicaCapacityException", "the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed");
         t.row(103, 0, 0x104221f, "StorageBackpressureException", "the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying");
-        t.row(104, 0, 0x3521f, "HistoricalPartitionThrottledException", "too many lookups in historical partitions are in flight; retry after at least 100 ms");
+        t.row(104, 0, 0x103621f, "HistoricalPartitionThrottledException", "too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying");
+        t.row(105, 0, 0x536415, "InvalidBucketRoutingException", "the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying");
+        t.row(106, 0, 0x15315, "BucketRescaleException", "the partition's bucket count differs from the one that the writer assumed, so the record was not sent; retry with the same writer");
         return t;
     }
 
@@ -1016,7 +1020,7 @@ final class Tables {
         t.row(29, 0, 0x1b805, "MsgAlreadyAckdError", "the message was already acknowledged; acknowledge each message only once");
         t.row(30, 0, 0x1a801, "nats.js.errors.Error", "JetStream or its client failed; check the exception's subclass, and verify any write before retrying");
         t.row(31, 0, 0x3a801, "APIError", "the JetStream API returned an error; check its `err_code`");
-        t.row(32, 0, 0x3621a, "ServiceUnavailableError", "JetStream is unavailable or could not store the message; use the `err_code`, or check whether the write was applied");
+        t.row(32, 0, 0x3621a, "ServiceUnavailableError", "JetStream is unavailable, as during an election, or could not store the message; retry after a delay unless the `err_code` says otherwise, and verify any write first");
         t.row(33, 0, 0x3a825, "ServerError", "JetStream returned status 500, which includes configuration errors; check the `err_code`, and verify any write before retrying");
         t.row(34, 0, 0x403660b, "NotFoundError", "the stream, consumer or message does not exist; check the `err_code` to find out which one, then create it or check the name");
         t.row(35, 0, 0x3a602, "BadRequestError", "JetStream rejected the request, for example because a compare-and-set failed; check the `err_code`");
@@ -1427,6 +1431,7 @@ final class Tables {
         Exceptions.rule("java.lang.IllegalStateException", FLUSS.find(-2, 16), 0x51541c, "Cannot perform write operation after writer has been closed. ", "");
         Exceptions.rule("java.lang.IllegalArgumentException", FLUSS.find(-2, 27), 0x19602, "The field count of the row does not match the table schema. ", "");
         Exceptions.rule("org.apache.fluss.*.FetchException", FLUSS.find(19, 0), 0x35603, "The fetching offset ", " is out of range: ", "");
+        Exceptions.rule("org.apache.fluss.*.PartitionNotExistException", FLUSS.find(36, 16), 0x1660b, "Cannot ", " writes ", "");
         Exceptions.rule("org.apache.fluss.*.UnknownServerException", FLUSS.find(7, 0), 0x103660b, "org.apache.fluss.exception.FlussRuntimeException: Failed to get tables '", "Caused by: org.apache.fluss.exception.TableNotExistException: ", "");
         Exceptions.rule("org.apache.kafka.*.TimeoutException", KAFKA.find(-185, 0), 0x1521d, "Topic ", " not present in metadata after ", " ms.", "");
         Exceptions.rule("org.apache.kafka.*.RecordTooLargeException", KAFKA.find(10, 0), 0x39604, "The message is ", " bytes when serialized which is larger than ", "");
@@ -1509,7 +1514,7 @@ final class Tables {
         Exceptions.rule("org.apache.fluss.*.UnknownWriterIdException", FLUSS.find(33, 0), 0x43a414, "", "");
         Exceptions.rule("org.apache.fluss.*.InvalidColumnProjectionException", FLUSS.find(34, 0), 0x39602, "", "");
         Exceptions.rule("org.apache.fluss.*.InvalidTargetColumnException", FLUSS.find(35, 0), 0x39602, "", "");
-        Exceptions.rule("org.apache.fluss.*.PartitionNotExistException", FLUSS.find(36, 0), 0x3560b, "", "");
+        Exceptions.rule("org.apache.fluss.*.PartitionNotExistException", FLUSS.find(36, 0), 0x103660b, "", "");
         Exceptions.rule("org.apache.fluss.*.TableNotPartitionedException", FLUSS.find(37, 0), 0x39602, "", "");
         Exceptions.rule("org.apache.fluss.*.InvalidTimestampException", FLUSS.find(38, 0), 0x39603, "", "");
         Exceptions.rule("org.apache.fluss.*.InvalidConfigException", FLUSS.find(39, 0), 0x39602, "", "");
@@ -1546,7 +1551,8 @@ final class Tables {
         Exceptions.rule("org.apache.fluss.*.DiskWriteLockedException", FLUSS.find(70, 0), 0x104a221, "", "");
         Exceptions.rule("org.apache.fluss.*.InsufficientKvLeaderReplicaCapacityException", FLUSS.find(71, 0), 0x59721, "", "");
         Exceptions.rule("org.apache.fluss.*.StorageBackpressureException", FLUSS.find(72, 0), 0x104221f, "", "");
-        Exceptions.rule("org.apache.fluss.*.HistoricalPartitionThrottledException", FLUSS.find(73, 0), 0x3521f, "", "");
+        Exceptions.rule("org.apache.fluss.*.HistoricalPartitionThrottledException", FLUSS.find(73, 0), 0x103621f, "", "");
+        Exceptions.rule("org.apache.fluss.*.InvalidBucketRoutingException", FLUSS.find(74, 0), 0x536415, "", "");
         Exceptions.rule("org.apache.fluss.*.BufferExhaustedException", FLUSS_JAVA.find(2, 0), 0x19221, "", "");
         Exceptions.rule("org.apache.fluss.*.CoordinatorEpochFencedException", FLUSS_JAVA.find(3, 0), 0x59812, "", "");
         Exceptions.rule("org.apache.fluss.*.CorruptIndexException", FLUSS_JAVA.find(4, 0), 0x45823, "", "");
@@ -1573,6 +1579,7 @@ final class Tables {
         Exceptions.rule("org.apache.fluss.*.TabletServerNotAvailableException", FLUSS_JAVA.find(28, 0), 0x5521a, "", "");
         Exceptions.rule("org.apache.fluss.*.TraversableOnceException", FLUSS_JAVA.find(29, 0), 0x39805, "", "");
         Exceptions.rule("org.apache.fluss.*.WakeupException", FLUSS_JAVA.find(30, 0), 0x1181e, "", "");
+        Exceptions.rule("org.apache.fluss.*.BucketRescaleException", FLUSS_JAVA.find(106, 0), 0x15315, "", "");
         Exceptions.rule("org.apache.kafka.*.UnknownServerException", KAFKA.find(-1, 0), 0x3a825, "", "");
         Exceptions.rule("org.apache.kafka.*.OffsetOutOfRangeException", KAFKA.find(1, 0), 0x35603, "", "");
         Exceptions.rule("org.apache.kafka.*.CorruptRecordException", KAFKA.find(2, 0), 0x103a223, "", "");
