@@ -197,7 +197,7 @@ def contention(dbs, think):
             (n,) = db.execute("SELECT n FROM counter").fetchone()
             db.execute("UPDATE counter SET n = %s", [n + 1])
 
-    calls = (retrying(policy, 60, "write", transaction=True)(increment) for policy in POLICIES)
+    calls = (retrying(policy, 60, "transaction")(increment) for policy in POLICIES)
     worst = [max(latencies(dbs, call, think)) for call in calls]
     return ratio_row(f"contention, {think * 1000:.0f} ms between writes", worst, 1.5)
 

@@ -1,10 +1,13 @@
 """errno for distributed systems: classifies exceptions and error numbers, and retries requests
 safely.
 
-`from_error` returns the `Status` for an error, which says what happened and what to do. `retry`
-retries a request as long as retrying is safe and could succeed. The `wire` module decodes errors
-from received bytes.
+`from_error` returns the `Status` for an error, which says what happened and what to do.
+`JetStream`, `KeyValue` and `Nats` wrap nats-py, and `ZooKeeper` wraps kazoo; their methods retry by
+themselves, and can write exactly once. `retry` retries any other request as long as retrying is
+safe and could succeed. The `wire` module decodes errors from received bytes.
 """
+
+from typing import TYPE_CHECKING
 
 from . import wire
 from ._native import Budget, Code, Status, __version__, domains, load_table, rows
@@ -17,9 +20,11 @@ from ._retry import (
     Cancelled,
     Found,
     InDoubt,
+    Resume,
     Verification,
-    resumed,
+    attempts,
     retry,
+    stop_reason,
 )
 from ._transaction import transaction
 from ._words import Advice, Effect, Family, Kind, Lost, Operation, Origin, Severity, StopReason
@@ -42,18 +47,38 @@ __all__ = [
     "Lost",
     "Operation",
     "Origin",
+    "Resume",
     "Severity",
     "Status",
     "StopReason",
     "Verification",
     "__version__",
+    "attempts",
     "domains",
     "from_error",
     "load_table",
     "no_response",
-    "resumed",
     "retry",
     "rows",
+    "stop_reason",
     "transaction",
     "wire",
 ]
+
+# A wrapper imports its client, which may not be installed, so it is loaded on first use and is not
+# in `__all__`.
+if TYPE_CHECKING:
+    from ._nats import JetStream as JetStream
+    from ._nats import KeyValue as KeyValue
+    from ._nats import Nats as Nats
+    from ._zookeeper import ZooKeeper as ZooKeeper
+else:
+
+    def __getattr__(name):
+        if name in ("JetStream", "KeyValue", "Nats"):
+            from . import _nats as module
+        elif name == "ZooKeeper":
+            from . import _zookeeper as module
+        else:
+            raise AttributeError(f"module 'derrno' has no attribute {name!r}")
+        return globals().setdefault(name, getattr(module, name))

@@ -7,17 +7,18 @@ if it begins with the fixed words of the client or server.
 from __future__ import annotations
 
 import errno
+import functools
 import re
-import socket
-import sqlite3
-import ssl
 import sys
 from collections.abc import Callable
 from typing import Any
 
-from ._facts import NO_FACTS, Doubt, Facts
+from ._facts import NO_FACTS, NOT_SENT, RESENT, SENT_ONCE, SEVERAL_STEPS, SINGLE_STEP, Doubt, Facts
 from ._native import Status, by_text, from_fluss, from_sqlstate
-from ._traceback import CLIENT_CONNECTS, SOCKET_CONNECTS, calls_of, passed_through
+from ._traceback import ASYNCPG_LOGIN, CLIENT_CONNECT, SOCKET_CONNECT, marks_of
+from ._values import cached
+
+Reader = Callable[[Any, type], Status | None]
 
 ERROR_STATUSES = range(400, 600)
 
@@ -26,41 +27,49 @@ def unknown(note: str, native: int = 0) -> Status:
     return Status(0, native, note=note)
 
 
-def read(error: BaseException, facts: Facts) -> Status | None:
+def read(error: BaseException, facts: int) -> Status | None:
     """Returns the status of the exception itself, or None if it is not recognized."""
     name = type(error).__qualname__
     if (own := getattr(error, "derrno_status", None)) is not None:
         is_valid = isinstance(own, Status) and not own.ok
         return own if is_valid else unknown(f"{name}.derrno_status is not the Status of a failure")
-    for kind in type(error).__mro__:
-        for reader in _READERS.get(kind.__module__.partition(".")[0], ()):
-            status = reader(error, kind)
-            if status is None:
-                continue
-            # Some exceptions are events rather than failures, such as kazoo's RWServerAvailable.
-            if status.ok and status.name != kind.__name__:
-                note = f"{name} is a failure, but carries the success code {status}"
-                return unknown(note, status.native)
-            return status.with_facts(_assumed_facts(error, status, facts))
+    for reader, kind in _readers(type(error)):
+        status = reader(error, kind)
+        if status is None:
+            continue
+        # Some exceptions are events rather than failures, such as kazoo's RWServerAvailable.
+        if status.ok and status.name != kind.__name__:
+            note = f"{name} is a failure, but carries the success code {status}"
+            return unknown(note, status.native)
+        assumed = _assumed_facts(error, status, facts)
+        return status._with(assumed) if assumed else status
     return None
 
 
-def is_from_client(error: BaseException) -> bool:
-    """Returns whether a known client raised the exception, which then accounts for its causes."""
-    return any(call.package in _READERS for call in calls_of(error)[-1:])
+@cached
+def _readers(kind: type) -> list[tuple[Reader, type]]:
+    bases = ((base, base.__module__.partition(".")[0]) for base in kind.__mro__)
+    return [(reader, base) for base, package in bases for reader in _READERS.get(package, ())]
 
 
-def _assumed_facts(error: Any, status: Status, known: Facts) -> Facts:
+def _is(error: object, module: str, name: str) -> bool:
+    """Like `isinstance`, but does not import the module, which may be slow or missing."""
+    return isinstance(error, getattr(sys.modules.get(module), name, ()))
+
+
+def _assumed_facts(error: Any, status: Status, known: int) -> int:
     """Returns the doubt that the exception cannot rule out, unless the `known` facts do."""
-    if status.domain == "sqlite" and status.kind == "busy":
+    domain = status.domain
+    if domain == "sqlite" and status.kind == "busy":
         # sqlite3 opens a transaction implicitly, and a busy commit leaves it open. Running its
         # statements again would repeat them.
-        return NO_FACTS if Facts.SINGLE_STEP in known else Facts.SEVERAL_STEPS
-    if status.domain in ("errno", "gai", "x509") and status.effect == "not_applied":
+        return 0 if known & SINGLE_STEP else SEVERAL_STEPS
+    is_login = domain == "sqlstate" and marks_of(error) & ASYNCPG_LOGIN
+    if (domain in ("errno", "gai", "x509") or is_login) and status.effect == "not_applied":
         # A library may have been connecting in order to resend, as xmlrpc.client does.
         is_file = getattr(error, "filename", None) is not None
-        return NO_FACTS if is_file or known & (Facts.SENT_ONCE | Facts.NOT_SENT) else Facts.RESENT
-    return NO_FACTS
+        return 0 if is_file or known & (SENT_ONCE | NOT_SENT) else RESENT
+    return 0
 
 
 def _status(status: object) -> int:
@@ -72,7 +81,8 @@ def _status(status: object) -> int:
 # recognize.
 
 
-def _class(domain: str, kind: type) -> Status | None:
+@functools.lru_cache(256)
+def _class(domain: str, kind: Any) -> Status | None:
     for name in (f"{kind.__module__}.{kind.__qualname__}", kind.__qualname__):
         try:
             return Status(domain, name)
@@ -88,7 +98,6 @@ def _kazoo(error: Any, kind: type) -> Status | None:
     return _class("kazoo", kind)
 
 
-_NATS_BEFORE_SENDING = {"nats.aio.client": {"publish", "subscribe", "_request_new_style"}}
 _NO_RESPONDERS = 503
 
 
@@ -96,7 +105,6 @@ def _nats(error: Any, kind: type) -> Status | None:
     """Classifies by the JetStream error code and description, falling back to the status and then
     to the exception class.
     """
-    calls = calls_of(error)
     # nats-jetstream calls the number `error_code`, and nats-core stores the status as a string.
     number = getattr(error, "err_code", None) or getattr(error, "error_code", None)
     status = int(error.status) if kind.__name__ == "StatusError" else getattr(error, "code", None)
@@ -113,13 +121,9 @@ def _nats(error: Any, kind: type) -> Status | None:
         if known.context or status != _NO_RESPONDERS or not text:
             return known
     elif kind.__name__ == "ServiceUnavailableError":
-        if calls and calls[-1].is_in({"nats.js.manager": {"_api_request"}}):
+        if _is(error.__context__, "nats.errors", "NoRespondersError"):
             return Status("nats_status", _NO_RESPONDERS)
-    code = _class("nats_client", kind)
-    is_closed = kind.__name__ in ("ConnectionClosedError", "ConnectionDrainingError")
-    if code and is_closed and calls and calls[-1].is_in(_NATS_BEFORE_SENDING):
-        return code.with_facts(Facts.NOT_SENT)
-    return code
+    return _class("nats_client", kind)
 
 
 def _bytes(text: object) -> bytes:
@@ -169,7 +173,7 @@ def _sqlite3(error: Any, kind: type) -> Status | None:
     number = getattr(error, "sqlite_errorcode", None)
     if isinstance(number, int):
         return by_text("sqlite", number, _bytes(error)) or Status("sqlite", number)
-    if issubclass(kind, sqlite3.Error):
+    if _is(error, "sqlite3", "Error"):
         return unknown(
             "this sqlite3 exception has no code; only database errors have one, "
             "and only in Python 3.11 or later"
@@ -187,7 +191,7 @@ def _sqlstate(error: Any, kind: type) -> Status | None:
     else:
         severity, message = error.severity_en, error.message
     status = from_sqlstate(state, severity or "", message or "")
-    if severity not in ("FATAL", "PANIC") or passed_through(error, _ASYNCPG_LOGIN):
+    if severity not in ("FATAL", "PANIC") or marks_of(error) & ASYNCPG_LOGIN:
         return status
     # The code says why the session ended, which can happen after a commit. It is kept only if it
     # already describes a lost connection.
@@ -195,20 +199,17 @@ def _sqlstate(error: Any, kind: type) -> Status | None:
     return status if is_kept or status.effect == "applied" else Status("sqlstate", "08006")
 
 
-_ASYNCPG_LOGIN = {"asyncpg.connection": {"connect"}}
-
-
 def _libpq(error: Any, kind: type) -> Status | None:
     """Classifies the errors of psycopg that have no SQLSTATE, which include a failed login."""
     text = str(error)
-    if kind.__name__ == "OperationalError" and passed_through(error, CLIENT_CONNECTS):
+    if kind.__name__ == "OperationalError" and marks_of(error) & CLIENT_CONNECT:
         # The traceback proves that nothing was sent. The server's reason can only stop a retry.
         reason = text.partition("FATAL:  ")[2]
         states = (state for state, words in _LOGIN_ERRORS.items() if re.match(words, reason))
         return from_sqlstate(next(states, "08001"), "FATAL", "")
-    if _CLOSED.fullmatch(text):
+    if re.fullmatch(_CLOSED, text):
         return Status("sqlstate", "08003").with_facts(Facts.NOT_SENT)
-    return Status("sqlstate", "08006") if _LIBPQ_BROKEN.match(text) else None
+    return Status("sqlstate", "08006") if re.match(_LIBPQ_BROKEN, text) else None
 
 
 _LOGIN_ERRORS = {
@@ -219,10 +220,8 @@ _LOGIN_ERRORS = {
     "53300": "sorry, too many clients|remaining connection slots |too many connections for ",
     "57P03": "the database system is ",
 }
-_CLOSED = re.compile(
-    r"the connection is closed|(sending [a-z ]+ failed: )?no connection to the server\n?"
-)
-_LIBPQ_BROKEN = re.compile(
+_CLOSED = r"the connection is closed|(sending [a-z ]+ failed: )?no connection to the server\n?"
+_LIBPQ_BROKEN = (
     "(consuming input failed: |sending [a-z ]+ failed: |flushing failed: )?"
     "(server closed the connection unexpectedly|could not (receive data from|send data to) server"
     "|SSL (SYSCALL )?error: |SSL connection has been closed unexpectedly"
@@ -236,23 +235,26 @@ def _timeout(error: Any, kind: type) -> Status | None:
     """
     if kind.__name__ != "TimeoutError" or getattr(error, "errno", None):
         return None
-    return None if passed_through(error, SOCKET_CONNECTS) else Status("errno", "CALLER_TIMEOUT")
+    return None if marks_of(error) & SOCKET_CONNECT else Status("errno", "CALLER_TIMEOUT")
 
 
 def _os(error: Any, kind: type) -> Status | None:
     """Looks up an errno by its name, which is portable. SSL and resolver errors whose number is not
     an errno are skipped.
     """
-    if isinstance(error, ssl.SSLCertVerificationError):
+    if _is(error, "ssl", "SSLCertVerificationError"):
         return Status("x509", error.verify_code)
-    if not isinstance(error, OSError) or isinstance(error, (ssl.SSLError, socket.herror)):
+    if not isinstance(error, OSError):
+        return None
+    if _is(error, "ssl", "SSLError") or _is(error, "socket", "herror"):
         return None
     try:
-        if isinstance(error, socket.gaierror):
+        if _is(error, "socket", "gaierror"):
+            socket = sys.modules["socket"]
             known = {getattr(socket, name): name for name in dir(socket) if name.startswith("EAI_")}
             return Status("gai", known.get(error.errno, ""))
         name = errno.errorcode.get(error.errno or 0, "") or _NAMES.get(kind, "")
-        if passed_through(error, SOCKET_CONNECTS):
+        if marks_of(error) & SOCKET_CONNECT:
             # asyncio reports no number if several addresses failed.
             return Status("errno", name or "ENOTCONN", "CONNECT").with_facts(Facts.NOT_SENT)
         is_refused_locally = error.filename is not None and name in _FILE_REFUSALS
@@ -288,7 +290,7 @@ _NAMES: dict[type, str] = {  # asyncio and others raise these without a number
     TimeoutError: "ETIMEDOUT",
 }
 
-_READERS: dict[str, tuple[Callable[[Any, type], Status | None], ...]] = {
+_READERS: dict[str, tuple[Reader, ...]] = {
     # The clients of the fault matrix.
     "builtins": (_fluss, _timeout, _os),
     "dqlitepy": (_dqlitepy,),

@@ -1,6 +1,9 @@
 """Facts about a call, and the reasons for doubt that they clear."""
 
 import enum
+from typing import TypeVar
+
+E = TypeVar("E", bound=BaseException)
 
 
 class Facts(enum.Flag):
@@ -17,7 +20,7 @@ class Facts(enum.Flag):
       second stream, such as one behind a leaf node, captures the subject.
     - `BEFORE_COMMIT`: the request is a statement inside an open transaction, and does not commit
       it, explicitly or implicitly.
-    - `RESENT`: the client may have sent the request before the attempt that failed.
+    - `RESENT`: the client resends by itself, so it may have sent the request before.
     - `SEVERAL_STEPS`: the request has several steps, and an earlier one may have been applied.
     - `NOT_SENT`: the attempt that failed sent nothing.
     - `READ`: the request writes nothing.
@@ -53,6 +56,12 @@ class Doubt(enum.Flag):
 
 NO_FACTS = Facts(0)
 
+# Each operation on an `enum.Flag` is a call to Python code, so classification uses their bits.
+SENT_ONCE, SINGLE_STEP = Facts.SENT_ONCE.value, Facts.SINGLE_STEP.value
+RESENT, SEVERAL_STEPS = Facts.RESENT.value, Facts.SEVERAL_STEPS.value
+NOT_SENT, READ = Facts.NOT_SENT.value, Facts.READ.value
+EARLIER_STEP, UNKNOWN = Doubt.EARLIER_STEP.value, Doubt.UNKNOWN.value
+
 
 def checked(facts: object) -> Facts:
     """Returns an argument named `facts`, or raises TypeError if it has the wrong type."""
@@ -61,10 +70,11 @@ def checked(facts: object) -> Facts:
     return facts
 
 
-def attach(error: BaseException, facts: Facts) -> None:
+def attach(error: E, facts: Facts) -> E:
     """Records facts on an exception, where `from_error` finds them."""
-    vars(error)["_derrno_facts"] = attached(error) | facts
+    vars(error)["_derrno_facts"] = attached(error) | facts.value
+    return error
 
 
-def attached(error: BaseException) -> Facts:
-    return checked(vars(error).get("_derrno_facts", NO_FACTS))
+def attached(error: BaseException) -> int:
+    return int(vars(error).get("_derrno_facts", 0))

@@ -4,10 +4,36 @@ from __future__ import annotations
 
 from typing import Any
 
-from ._clients import ERROR_STATUSES, is_from_client, read, unknown
-from ._facts import NO_FACTS, Doubt, Facts, attached, checked
+from ._clients import ERROR_STATUSES, read, unknown
+from ._facts import (
+    EARLIER_STEP,
+    NO_FACTS,
+    NOT_SENT,
+    READ,
+    RESENT,
+    SENT_ONCE,
+    SEVERAL_STEPS,
+    SINGLE_STEP,
+    UNKNOWN,
+    Facts,
+    attached,
+    checked,
+)
 from ._native import Code, Status, context_names, status_domains
-from ._traceback import being_handled, visible_facts
+from ._traceback import (
+    CLIENT_CONNECT,
+    KEY_CREATION,
+    LATER_STEP,
+    RAISED_BY_CLIENT,
+    RESENDS,
+    being_handled,
+    contexts,
+    is_from_another_process,
+    marks_of,
+)
+from ._values import cached
+
+UNRECOGNIZED = Status(0, 0)
 
 
 def from_error(
@@ -33,9 +59,13 @@ def from_error(
     to 599) that accompanied a Fauna or JetStream code. It replaces any context that the status has.
 
     To classify an exception of your own, give it a `derrno_status` attribute that holds a `Status`.
-    If it replaces a recognized exception that is in doubt, it gets `SEVERAL_STEPS` to stay so.
+    If it replaces an unrecognized or doubtful exception, it gets `SEVERAL_STEPS` to stay in doubt.
     An unrecognized exception has the status of its `__cause__`. An exception group has that of the
     member that is least safe to retry, plus `SEVERAL_STEPS`, because other tasks may have written.
+
+    Pass the exception itself. A copy made by `pickle` has lost its traceback and its causes, which
+    can show that an earlier request was applied. The copy that a process pool raises is recognized,
+    and gets `RESENT` and `SEVERAL_STEPS` unless `SENT_ONCE` and `SINGLE_STEP` are stated.
 
     >>> from_error("zookeeper", -4).effect
     'maybe_applied'
@@ -53,7 +83,7 @@ def from_error(
     ...     from_error(error).kind
     'timeout'
     """
-    checked(facts)
+    bits = 0 if facts is NO_FACTS else checked(facts).value
     if isinstance(error, Code):
         raise TypeError("a Code lacks the facts of the call; pass the Status that it came from")
     if context is not None:
@@ -62,7 +92,7 @@ def from_error(
         found = _from_number(error, code)
     else:
         try:
-            found = _from_object(error, facts)
+            found = _from_object(error, bits)
         except Exception as failure:  # for example, a property or __str__ that raises
             names = type(error).__qualname__, type(failure).__qualname__
             found = unknown("{} could not be read: {}".format(*names))
@@ -70,7 +100,7 @@ def from_error(
         if isinstance(context, int) and found.domain not in status_domains():
             raise ValueError(f"the codes of {found.domain} do not have an HTTP status")
         found = found.with_context(context)
-    return found.with_facts(facts)
+    return found._with(bits) if bits else found
 
 
 def no_response() -> Status:
@@ -111,7 +141,7 @@ def _from_number(domain: object, code: object) -> Status:
         return unnamed if unnamed.domain == "fauna" else unknown(str(error))
 
 
-def _from_object(error: object, facts: Facts) -> Status:
+def _from_object(error: object, facts: int) -> Status:
     if isinstance(error, Status):
         return error
     if isinstance(error, BaseException):
@@ -143,73 +173,127 @@ class LoopInDoubt(Exception):
 
 def wraps_doubt(error: BaseException, seen: tuple[int, ...] = ()) -> bool:
     """Returns whether the exception is an `InDoubt`, or wraps one."""
-    inner = () if id(error) in seen else _unwrap(error)
-    return isinstance(error, LoopInDoubt) or any(
-        wraps_doubt(each, (*seen, id(error))) for each in inner
-    )
+    if isinstance(error, LoopInDoubt):
+        return True
+    for inner in () if id(error) in seen else _unwrap(error):
+        if wraps_doubt(inner, (*seen, id(error))):
+            return True
+    return False
 
 
-def known_doubt(error: BaseException, facts: Facts, outer: BaseException | None = None) -> Doubt:
+def _revealed(error: BaseException, marks: int, known: int) -> int:
+    """Returns the `known` facts together with those that the exception reveals."""
+    facts = known | attached(error)
+    if marks & CLIENT_CONNECT:
+        facts |= NOT_SENT
+    if marks & RESENDS:
+        facts |= RESENT
+    if marks & LATER_STEP:
+        facts |= SEVERAL_STEPS
+    if is_from_another_process(error):
+        facts |= 0 if known & SENT_ONCE else RESENT
+        facts |= 0 if known & SINGLE_STEP else SEVERAL_STEPS
+    return facts
+
+
+def known_doubt(
+    error: BaseException, facts: int, outer: BaseException | None = None, is_labeled: bool = False
+) -> int:
     """Returns the doubt of the recognized exceptions among `error` and those that it replaced,
-    other than `outer`.
+    other than `outer`. An unrecognized one counts too if an exception with a `derrno_status` has
+    replaced it, which is what `is_labeled` says of `error`.
     """
     if isinstance(error, LoopInDoubt):
-        return Doubt.UNKNOWN
-    facts |= visible_facts(error) | attached(error)
-    status, doubt = read(error, facts), Doubt(0)
+        return UNKNOWN
+    marks = marks_of(error)
+    facts = _revealed(error, marks, facts)
+    status = read(error, facts)
     if status is not None and status.domain:
-        doubt = _risk(status.with_facts(facts))
-        if is_from_client(error) and not hasattr(error, "derrno_status"):
-            return doubt
-        facts |= status.facts & ~Facts.READ
-    if _members(error):
-        doubt |= Doubt.EARLIER_STEP
+        status = status._with(facts)
+        return status._risk | _doubt_beneath(error, marks, status, facts, outer)
+    doubt = EARLIER_STEP if _members(error) else 0
+    if is_labeled and not _unwrap(error):
+        doubt = UNRECOGNIZED._with(facts)._risk
+    return doubt | _doubt_of_replaced(error, facts, outer, is_labeled)
+
+
+def _doubt_beneath(
+    error: BaseException, marks: int, status: Status, facts: int, outer: BaseException | None
+) -> int:
+    """Returns the doubt that a recognized exception hides, if its status is `status`."""
+    is_label = hasattr(error, "derrno_status")
+    doubt = EARLIER_STEP if _members(error) else 0
+    if marks & KEY_CREATION:
+        for earlier in contexts(error, outer)[1:]:
+            if type(earlier).__name__ == "KeyWrongLastSequenceError":
+                doubt |= known_doubt(earlier, facts, outer)
+    if marks & RAISED_BY_CLIENT and not is_label:
+        return doubt
+    return doubt | _doubt_of_replaced(error, facts | status._facts & ~READ, outer, is_label)
+
+
+def _doubt_of_replaced(
+    error: BaseException, facts: int, outer: BaseException | None, is_labeled: bool
+) -> int:
+    doubt = 0
     for inner in _unwrap(error) or (being_handled(error),):
         if inner is not None and inner is not outer:
-            doubt |= known_doubt(inner, facts, outer)
+            doubt |= known_doubt(inner, facts, outer, is_labeled)
     return doubt
 
 
-def keep_doubt(status: Status, error: BaseException, facts: Facts) -> Status:
-    """Returns the status for `error` with the doubt that it would hide. Only facts clear doubt."""
-    status = status.with_facts(facts)
-    hidden = known_doubt(error, facts | status.facts & ~Facts.READ) & ~_risk(status)
-    is_needed = hidden and Doubt.UNKNOWN not in _risk(status)
-    return status.with_facts(Facts.SEVERAL_STEPS if is_needed else NO_FACTS)
+def reclassified(error: BaseException, status: Status, facts: int) -> Status:
+    """Returns the status that a classifier chose for `error`, with the doubt that it would hide."""
+    if status.advice == "continue" and (own := _from_exception(error, facts)) == status:
+        return own
+    status = status._with(facts)
+    return _keeping(status, known_doubt(error, facts | status._facts & ~READ))
 
 
-def _risk(status: Status) -> Doubt:
-    return Doubt(0) if status.effect == "not_applied" else status.doubt or Doubt.UNKNOWN
+def _keeping(status: Status, doubt: int) -> Status:
+    if doubt and status.advice == "continue":  # the loop would call again in spite of the doubt
+        return unknown(f"{status} cannot continue a call that ended in doubt")
+    is_hidden = doubt & ~status._risk and not status._risk & UNKNOWN
+    return status._with(SEVERAL_STEPS) if is_hidden else status
 
 
-def _from_exception(error: BaseException, facts: Facts) -> Status:
+def _from_exception(error: BaseException, facts: int) -> Status:
     if wraps_doubt(error):
         return unknown(f"a retry loop has already stopped in doubt ({error})")
-    facts |= visible_facts(error) | attached(error)
+    marks = marks_of(error)
+    facts = _revealed(error, marks, facts)
     status = read(error, facts)
     if status is not None:
-        return keep_doubt(status, error, facts) if status.domain else status
+        if not status.domain:
+            return status
+        status = status._with(facts)
+        return _keeping(status, _doubt_beneath(error, marks, status, facts, None))
     if _members(error):
-        facts |= Facts.SEVERAL_STEPS
+        facts |= SEVERAL_STEPS
     if getattr(getattr(error, "last_attempt", None), "attempt_number", 1) > 1:  # tenacity
-        facts |= Facts.RESENT
+        facts |= RESENT
     if inner := _unwrap(error):
         return min((_from_exception(each, facts) for each in inner), key=_safety)
-    return unknown(f"{type(error).__module__}.{type(error).__qualname__} is not a known exception")
+    name = f"{type(error).__module__}.{type(error).__qualname__}"
+    return unknown(f"{name} is not a known exception")._with(attached(error) & NOT_SENT)
 
 
 def _safety(status: Status) -> tuple[bool, ...]:
     return (
         status.may_retry("idempotent", transaction=True, new_session=True),
         status.may_retry("idempotent"),
-        Doubt.UNKNOWN not in status.doubt,
+        not status._risk & UNKNOWN,
     )
 
 
+@cached
+def _is_group(kind: type) -> bool:
+    """Python 3.10 has exception groups only as a backport."""
+    return any(base.__name__ == "BaseExceptionGroup" for base in kind.__mro__)
+
+
 def _members(error: Any) -> list[BaseException]:
-    """Returns the members of an exception group, which Python 3.10 has only as a backport."""
-    is_group = any(kind.__name__ == "BaseExceptionGroup" for kind in type(error).__mro__)
-    return list(error.exceptions) if is_group else []
+    return list(error.exceptions) if _is_group(type(error)) else []
 
 
 def _unwrap(error: BaseException) -> list[BaseException]:

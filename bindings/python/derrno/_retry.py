@@ -2,38 +2,53 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
-import contextvars
 import enum
 import functools
-import inspect
-import logging
 import math
 import os
 import sys
-import threading
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from typing import Any, Final, Generic, ParamSpec, TypeAlias, TypeVar, cast
+from typing import (
+    TYPE_CHECKING,
+    Any,
+    Final,
+    Generic,
+    NamedTuple,
+    ParamSpec,
+    TypeAlias,
+    TypeVar,
+    cast,
+)
 
 from ._facts import NO_FACTS, Doubt, Facts, checked
-from ._from_error import LoopInDoubt, from_error, keep_doubt, known_doubt, wraps_doubt
-from ._native import Budget, Status, Options, Request, doubt_message
+from ._from_error import (
+    UNRECOGNIZED,
+    LoopInDoubt,
+    from_error,
+    known_doubt,
+    reclassified,
+    wraps_doubt,
+)
+from ._native import Budget, Options, Request, Status, doubt_message
 from ._native import now as _now
 from ._traceback import contexts, hidden_by_cleanup
 from ._transaction import commits
-from ._values import finished, is_consumed_by_use, not_awaitable
+from ._values import check_reusable, finished, may_be_consumed, may_be_unfinished, not_awaitable
 from ._words import Lost, Operation, StopReason
+
+if TYPE_CHECKING:  # These modules take longer to import than all of derrno.
+    import asyncio
+    import logging
+    import threading
 
 P = ParamSpec("P")
 R = TypeVar("R")
 T_co = TypeVar("T_co", covariant=True)
 
-_log = logging.getLogger("derrno")
 _CANCEL_CHECK_MS = 100  # how often a sleeping loop checks `cancel_on`
 _CLOCK_MASK = 0xFFFFFFFF
-_resumed = contextvars.ContextVar("derrno.resumed", default=False)
 
 
 class Found(Generic[T_co]):
@@ -53,64 +68,90 @@ RULED_OUT: Final = _Absent.RULED_OUT
 Verification: TypeAlias = Found[Any] | _Absent
 
 
+class Resume(NamedTuple):
+    """What a ready-made call needs to resume a write. It survives a round trip through JSON.
+
+    `id` is the write's ID, and `first_sent` is the value of `time.time()` when, or before, the
+    first copy that may have been applied was sent.
+    """
+
+    id: str
+    first_sent: float
+
+
 class InDoubt(LoopInDoubt):
     """Raised if a request may have been applied, or may still be.
 
-    `__cause__` is the last exception, and `status` is that of the last attempt. `reason` says why
-    the loop stopped, and `doubt` says why one of the `attempts` may have been applied.
+    `__cause__` is the last exception, if there was one, and `status` is that of the last attempt.
+    `stop_reason` says why the loop stopped, and `doubt` says why one of the `attempts` may have
+    been applied. `resume` is set by the ready-made calls that give a write an ID.
     """
 
+    __slots__ = ("_run",)  # a slot is not pickled
+
+    resume: Resume | None = None
+    _run: _Run
+
     def __init__(
-        self, message: str, reason: StopReason, attempts: int, status: Status, doubt: Doubt
+        self, message: str, stop_reason: StopReason, attempts: int, status: Status, doubt: Doubt
     ) -> None:
-        super().__init__(message, reason, attempts, status, doubt)
-        self.reason, self.attempts, self.status, self.doubt = reason, attempts, status, doubt
+        super().__init__(message, stop_reason, attempts, status, doubt)
+        self.stop_reason, self.attempts = stop_reason, attempts
+        self.status, self.doubt = status, doubt
 
     def __str__(self) -> str:
         return str(self.args[0])
 
 
 class Cancelled(Exception):
-    """Raised if `cancel_on` was set before the first attempt. Nothing was sent."""
+    """Raised if a request stopped before its first attempt, and was not applied."""
 
 
-@contextlib.contextmanager
-def resumed() -> Iterator[None]:
-    """Adds `Facts.RESENT` to every retry loop that starts in this block.
+def stop_reason(error: BaseException) -> StopReason | None:
+    """Returns why the retry loop that raised `error` stopped, or None if no loop raised it."""
+    return _ending(error)[0]
 
-    Use it to repeat a "unique" or "idempotent" call that ended in doubt, with the same key. The
-    call is then not reported as failed just because it cannot connect. It does not make any other
-    write safe to repeat. Like any context variable, it does not reach other threads.
+
+def attempts(error: BaseException) -> int:
+    """Returns how many attempts the retry loop that raised `error` made, or 0 if none raised it."""
+    return _ending(error)[1]
+
+
+def _ending(error: BaseException) -> tuple[StopReason | None, int]:
+    if isinstance(error, InDoubt):
+        return error.stop_reason, error.attempts
+    return cast("tuple[StopReason | None, int]", vars(error).get("_derrno_ending", (None, 0)))
+
+
+def refusal(mistake: Exception, resumed: object) -> Exception:
+    """Returns what to raise for an invalid argument. An earlier call may have applied a resumed
+    write, so it must not look like a failure.
     """
-    token = _resumed.set(True)
-    try:
-        yield
-    finally:
-        _resumed.reset(token)
+    if not resumed:
+        return mistake
+    message = f"in doubt: the write cannot be resumed: {mistake}"
+    doubt = InDoubt(message, "invalid_options", 0, UNRECOGNIZED, Doubt.UNKNOWN)
+    doubt.__cause__ = mistake
+    return doubt
 
 
 class Attempt:
     """One attempt. Put the request in a `with attempt:` block, which catches its exception.
 
-    `number` starts at 1. After a failure, `status` is that of the error. If `verify` ends the
-    loop with `Found(result)`, the last attempt has that `result`.
+    `number` starts at 1. After a failure, `error` is the exception, and `status` is its status. If
+    `verify` ends the loop with `Found(result)`, the last attempt has that `result`.
     """
 
+    error: Exception | None = None
     status: Status | None = None
     result: Any = None
-    _error: Exception | None = None
     _entered = False
     _outer: BaseException | None = None  # what the caller was handling before the attempt
 
-    def __init__(self, run: _Run) -> None:
-        self._run = run
+    def __init__(self, run: _Run, began: int) -> None:
+        self._run, self._began = run, began
         self._commits: list[object] = []
-        self.number: int = run.request.attempts
-
-    @property
-    def remaining(self) -> float | None:
-        """The number of seconds until the deadline, or None if there is no deadline."""
-        return self._run.request.remaining(self._run.now())
+        self.number: int = run.attempts
 
     @property
     def lost(self) -> Lost:
@@ -130,13 +171,15 @@ class Attempt:
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
-        with contextlib.suppress(ValueError):  # a generator can end the block in another context
+        try:
             commits.reset(self._token)
+        except ValueError:  # a generator can end the block in another context
+            pass
         if error is None:
             self._run.request.report_success()
         elif isinstance(error, Exception):  # not a cancelled task or KeyboardInterrupt
-            self._error = error
-        return self._error is not None
+            self.error = error
+        return self.error is not None
 
 
 class retry:
@@ -152,19 +195,24 @@ class retry:
     ```
 
     A request that may have been applied raises `InDoubt`. Any other `Exception` means that it was
-    not applied. `KeyboardInterrupt` and task cancellation propagate at once, and leave a write in
-    doubt. With asyncio, decorate an `async def` or use `async for`; `verify`, `reconnect`,
-    `on_retry` and `sleep` may then be coroutine functions.
+    not applied, provided that `operation` is true of the body. For "single_write", the body makes
+    one write, builds it inside the attempt, waits for its acknowledgment, and that write is the
+    last thing that can fail. `derrno.stop_reason` and `derrno.attempts` describe either exception.
+
+    `KeyboardInterrupt` and task cancellation propagate at once, and leave a write in doubt. With
+    asyncio, decorate an `async def` or use `async for`; `verify`, `reconnect`, `on_retry` and
+    `sleep` may then be coroutine functions.
 
     No retry starts after `timeout` seconds. Zero allows one attempt, and None means no deadline.
     The timeout does not interrupt an attempt, so give each attempt a timeout of its own.
 
-    `operation` says what a second copy of the request would do:
+    `operation` says what the body is, and therefore what a second copy would do:
 
-    - "read": it changes nothing, so the request is never in doubt.
-    - "write": it would be applied again, so the request is resent only if it was not applied.
+    - "read": it changes nothing, so the request is never in doubt, and continues in a new session.
+    - "single_write": it would be applied again, so it is resent only if it was not applied.
     - "idempotent": it is harmless, even if it arrives after later writes.
     - "unique": the server rejects or drops it, because of a key chosen before the first attempt.
+    - "transaction": one whole transaction. It is like "single_write" with `transaction=True`.
     - "several_steps": it would repeat earlier steps. Any failure leaves the request in doubt.
 
     The other options are listed below. Contradictory options raise ValueError.
@@ -185,13 +233,19 @@ class retry:
     - `reconnect`: called with the `Attempt` before an attempt or a verification, if `lost` or
       `lost_leader` is set. An exception from it counts as a failure that sent nothing.
     - `dedup_window`: how many seconds the server remembers a unique key: `math.inf` for a primary
-      key or a path. The timeout must not exceed half of it, or 60 if it is not set.
+      key or a path, and 120 if it is not set. A request in doubt is not resent once half of that
+      time has passed since the first attempt that is in doubt.
+    - `resumed`, `key_age`: an earlier call of this "idempotent" or "unique" request ended in doubt,
+      so this one starts in doubt. If the key expires, `key_age` is required, and implies `resumed`.
+      It is the number of seconds since the key was first sent. If that is half of the window or
+      more, nothing is sent, and the body of a `for` loop never runs. With either option, invalid
+      arguments raise `InDoubt`.
     - `budget`: a `Budget` for all requests to one server. There is none by default.
     - `min_pause`, `max_pause`: the shortest and longest pause before a retry, in seconds.
     - `retry_after`: maps an exception to the delay that the server asked for, in seconds: 0 for
       none, or `math.inf` for no retry. It overrides `max_pause`.
-    - `on_retry`: called with the `Attempt` after each failure that does not end the request. The
-      "derrno" logger reports the same events at level INFO.
+    - `on_retry`: called with the failed `Attempt` just before each resend. The "derrno" logger
+      reports the same events at level INFO.
     - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s.
     - `classify_with`: maps an exception to its status, or to None to leave it to `from_error`.
       `Facts.READ` is ignored, because the body may have written before the call that failed.
@@ -204,10 +258,13 @@ class retry:
     An exception from `retry_after`, `on_retry`, `classify_with` or `sleep` cancels the request.
     """
 
+    # The ready-made calls set this, so that they do not retry on a client that has been closed.
+    _is_closed: Callable[[], bool] | None = None
+
     def __init__(
         self,
-        timeout: float | None = 30,
-        operation: Operation = "write",
+        timeout: float | None,
+        operation: Operation,
         *,
         transaction: bool = False,
         rereads: bool = False,
@@ -217,6 +274,8 @@ class retry:
         facts: Facts = NO_FACTS,
         reconnect: Callable[[Attempt], Any] | None = None,
         dedup_window: float | None = None,
+        resumed: bool = False,
+        key_age: float | None = None,
         budget: Budget | None = None,
         min_pause: float = 0,
         max_pause: float | None = None,
@@ -226,54 +285,98 @@ class retry:
         classify_with: Callable[[Exception], Status | None] | None = None,
         sleep: Callable[[float], Any] | None = None,
     ) -> None:
-        if not isinstance(timeout, int | float | None) or not isinstance(operation, str):
-            raise TypeError('pass a timeout in seconds and then the operation: retry(30, "read")')
-        _check_seconds(timeout=timeout, dedup_window=dedup_window)
-        _check_seconds(min_pause=min_pause, max_pause=max_pause)
-        _check_callable(verify=verify, reconnect=reconnect, on_retry=on_retry, sleep=sleep)
-        _check_callable(retry_after=retry_after, classify_with=classify_with)
-        classes = not_applied if isinstance(not_applied, tuple) else (not_applied,)
-        if not all(isinstance(each, type) and issubclass(each, Exception) for each in classes):
-            raise TypeError("not_applied must be an exception class, or a tuple of them")
-        if not isinstance(budget, Budget | None):
-            raise TypeError(f"budget must be a derrno.Budget(), not {budget!r}")
-        if cancel_on is not None and not hasattr(cancel_on, "is_set"):
-            raise TypeError(f"cancel_on must be an Event, not {cancel_on!r}")
-        self._options = Options(
-            math.inf if timeout is None else timeout,
-            operation,
-            transaction,
-            rereads,
-            new_session,
-            checked(facts).value,
-            verify is not None,
-            min_pause,
-            max_pause,
-            dedup_window,
-        )
-        self._facts = facts
+        self._resumed = bool(resumed) or key_age is not None
+        try:
+            if not isinstance(timeout, _SECONDS) or not isinstance(operation, str):
+                raise TypeError('pass a timeout in seconds and an operation: retry(30, "read")')
+            check_seconds(timeout=timeout, dedup_window=dedup_window, key_age=key_age)
+            check_seconds(min_pause=min_pause, max_pause=max_pause)
+            _check_callable(verify=verify, reconnect=reconnect, on_retry=on_retry, sleep=sleep)
+            _check_callable(retry_after=retry_after, classify_with=classify_with)
+            classes = not_applied if isinstance(not_applied, tuple) else (not_applied,)
+            if not all(isinstance(each, type) and issubclass(each, Exception) for each in classes):
+                raise TypeError("not_applied must be an exception class, or a tuple of them")
+            if not (budget is None or isinstance(budget, Budget)):
+                raise TypeError(f"budget must be a derrno.Budget(), not {budget!r}")
+            if cancel_on is not None and not hasattr(cancel_on, "is_set"):
+                raise TypeError(f"cancel_on must be an Event, not {cancel_on!r}")
+            self._options = Options(
+                math.inf if timeout is None else timeout,
+                operation,
+                transaction,
+                rereads,
+                new_session,
+                checked(facts).value,
+                verify is not None,
+                min_pause,
+                max_pause,
+                dedup_window,
+                self._resumed,
+                key_age,
+            )
+        except (TypeError, ValueError) as mistake:
+            raise refusal(mistake, self._resumed and operation != "read")
+        self._facts, self._created = facts, time.monotonic()
         self._budget, self._not_applied, self._sleep = budget, classes, sleep
         self._verify, self._reconnect, self._on_retry = verify, reconnect, on_retry
         self._cancel_on, self._retry_after, self._classify = cancel_on, retry_after, classify_with
 
     def __call__(self, function: Callable[P, R]) -> Callable[P, R]:
+        import inspect
+
         if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
             raise TypeError("a generator is not one request; decorate the function that sends it")
+        options, budget = self._options, self._budget
 
-        async def call_async(*args: P.args, **kwargs: P.kwargs) -> Any:
-            async for attempt in _Run(self, args, kwargs):
-                with attempt:
-                    attempt.result = finished(await cast(Awaitable[Any], function(*args, **kwargs)))
-            return attempt.result
+        # Most calls succeed, so the first attempt runs before the loop has any state.
+        def call(*args: Any, **kwargs: Any) -> Any:
+            def attempt() -> Any:
+                return finished(not_awaitable(function(*args, **kwargs)))
 
-        def call(*args: P.args, **kwargs: P.kwargs) -> Any:
-            for attempt in _Run(self, args, kwargs):
-                with attempt:
-                    attempt.result = finished(not_awaitable(function(*args, **kwargs)))
-            return attempt.result
+            if not self._may_start(args, kwargs):
+                return _Run(self, args, kwargs).run(attempt)
+            committed: list[object] = []
+            began, token = _now(), commits.set((*commits.get(), committed))
+            try:
+                result: Any = function(*args, **kwargs)
+                if may_be_unfinished(type(result)):
+                    finished(not_awaitable(result))
+            except Exception as error:
+                failure = _Failure(error, began, committed)
+            else:
+                if budget is not None:
+                    options.record_success(budget)
+                return result
+            finally:
+                commits.reset(token)
+            return _Run(self, args, kwargs, failure).run(attempt)
+
+        async def call_async(*args: Any, **kwargs: Any) -> Any:
+            async def attempt() -> Any:
+                result = await cast("Awaitable[Any]", function(*args, **kwargs))
+                return finished(result) if may_be_unfinished(type(result)) else result
+
+            if not self._may_start(args, kwargs):
+                return await _Run(self, args, kwargs).run_async(attempt)
+            committed: list[object] = []
+            began, token = _now(), commits.set((*commits.get(), committed))
+            try:
+                result = await attempt()
+            except Exception as error:
+                failure = _Failure(error, began, committed)
+            else:
+                if budget is not None:
+                    options.record_success(budget)
+                return result
+            finally:
+                try:
+                    commits.reset(token)
+                except ValueError:  # the garbage collector closes a coroutine in another context
+                    pass
+            return await _Run(self, args, kwargs, failure).run_async(attempt)
 
         wrapper = call_async if inspect.iscoroutinefunction(function) else call
-        return cast(Callable[P, R], functools.wraps(function)(wrapper))
+        return cast("Callable[P, R]", functools.wraps(function)(wrapper))
 
     def __iter__(self) -> Iterator[Attempt]:
         return iter(_Run(self, (), {}))
@@ -281,28 +384,111 @@ class retry:
     def __aiter__(self) -> AsyncIterator[Attempt]:
         return aiter(_Run(self, (), {}))
 
+    def _may_start(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bool:
+        """Checks the arguments, and returns whether the engine would begin with an attempt."""
+        for argument in (*args, *kwargs.values()) if kwargs else args:
+            if may_be_consumed(type(argument)):
+                try:
+                    check_reusable(argument)
+                except TypeError as mistake:
+                    raise refusal(mistake, self._resumed)
+        return not (self._resumed or self._cancel_on is not None and self._cancel_on.is_set())
+
+    def _send(self, function: Callable[..., R], *args: Any) -> R:
+        """Runs a request of a ready-made call, whose arguments and result need no checks."""
+        failure, began = None, _now()
+        if not self._resumed:
+            try:
+                return function(*args)
+            except Exception as error:
+                failure = _Failure(error, began, [])
+        return _Run(self, args, {}, failure).run(functools.partial(function, *args))
+
+    async def _send_async(self, function: Callable[..., Awaitable[R]], *args: Any) -> R:
+        failure, began = None, _now()
+        if not self._resumed:
+            try:
+                return await function(*args)
+            except Exception as error:
+                failure = _Failure(error, began, [])
+        return await _Run(self, args, {}, failure).run_async(functools.partial(function, *args))
+
+
+class _Failure(NamedTuple):
+    """A first attempt that failed before the loop had any state."""
+
+    error: Exception
+    began: int
+    commits: list[object]
+
 
 class _Run:
     """One request. There is a single implementation, which is async; the blocking loop polls it."""
 
     is_async = False
     attempt: Attempt | None = None  # the latest attempt that was handed to the caller
+    failed: Attempt | None = None  # the latest attempt that failed, which may be a reconnect
     error: Exception | None = None
-    status = Status(0, 0)
+    status = UNRECOGNIZED
+    result: Any = None  # what `verify` found
     note = ""
     inner_doubt = False  # a nested loop ended in doubt, which the engine ignores for a read
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
+    earlier_attempts = 0  # those of the request that this one continues
 
-    def __init__(self, options: retry, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
-        for argument in (*args, *kwargs.values()):
-            if is_consumed_by_use(argument):
-                kind = type(argument).__name__
-                raise TypeError(f"a retry would find this {kind} empty; pass a list or bytes")
+    def __init__(
+        self,
+        options: retry,
+        args: tuple[Any, ...],
+        kwargs: dict[str, Any],
+        first: _Failure | None = None,
+    ) -> None:
         self.options, self.args, self.kwargs = options, args, kwargs
-        self.request = Request(options._options, options._budget, _resumed.get(), self.now())
+        self.began = first.began if first else self.now()
+        # The key has kept aging since `key_age` was stated.
+        aged = time.monotonic() - options._created
+        self.request = Request(options._options, options._budget, aged, self.began)
+        self.doubt_began: int | None = None  # when the first attempt that is in doubt began
+        if first:
+            self.request.poll(self.began)
+            attempt = self.attempt = Attempt(self, self.began)
+            attempt.error, attempt._commits = first.error, first.commits
+            attempt._entered, attempt._outer = True, sys.exc_info()[1]
+
+    def continuing(self, earlier: _Run | None) -> _Run:
+        """Counts the attempts of an earlier request as this one's."""
+        if earlier:
+            self.earlier_attempts, self.failed = earlier.attempts, earlier.failed
+            self.error, self.status = earlier.error, earlier.status
+        return self
+
+    @property
+    def attempts(self) -> int:
+        return self.earlier_attempts + self.request.attempts
 
     def now(self) -> int:
         return (_now() + self.skipped_ms) & _CLOCK_MASK
+
+    def since(self, then: int) -> float:
+        """Returns the seconds since `then`, rounded up because the clock counts milliseconds."""
+        return (((self.now() - then) & _CLOCK_MASK) + 1) / 1000
+
+    def key_age(self) -> float:
+        return self.since(self.began if self.doubt_began is None else self.doubt_began)
+
+    def run(self, send: Callable[[], R]) -> R:
+        for attempt in self:
+            with attempt:
+                self.result = send()
+        return cast(R, self.result)
+
+    async def run_async(self, send: Callable[[], Awaitable[R]]) -> R:
+        self.is_async = True
+        while attempt := await self.next():
+            with attempt:
+                self.result = await send()
+        self.finish()
+        return cast(R, self.result)
 
     def __iter__(self) -> Iterator[Attempt]:
         while True:
@@ -329,15 +515,21 @@ class _Run:
 
     def abandon(self) -> None:
         """Logs a failure that the caller would otherwise never see. It is too late to raise it."""
-        if self.attempt and (error := self.attempt._error) is not None:
+        if self.attempt and (error := self.attempt.error) is not None:
             message = "the loop was left after a failure; put `break` or `return` inside the `with`"
-            _log.error(message, exc_info=error)
+            _logger().error(message, exc_info=error)
 
     async def call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         result = function(*args, **kwargs)
-        if self.is_async and inspect.isawaitable(result):
+        if self.is_async and isinstance(result, Awaitable):
             return await result
         return not_awaitable(result)
+
+    def is_cancelled(self) -> bool:
+        event, is_closed = self.options._cancel_on, self.options._is_closed
+        if event is not None and event.is_set():
+            return True
+        return bool(self.failed and is_closed and is_closed())
 
     async def next(self) -> Attempt | None:
         """Returns the next attempt, or None if the request has finished."""
@@ -345,24 +537,25 @@ class _Run:
         try:
             if self.attempt and not self.attempt._entered:
                 raise RuntimeError("put the request in a `with attempt:` block")
-            if self.attempt and self.attempt._error is not None:
-                await self.report(self.attempt, self.attempt._error, unsent=False)
+            if self.attempt and self.attempt.error is not None:
+                self.report(self.attempt, self.attempt.error, unsent=False)
             while True:
-                if options._cancel_on is not None and options._cancel_on.is_set():
+                if self.is_cancelled():
                     request.cancel()
-                step, ms = request.poll(self.now())
+                now, attempts = self.now(), self.attempts
+                step, ms = request.poll(now)
                 if step == "finished":
                     return None
                 if step == "wait":
                     await self.sleep(min(ms, _CANCEL_CHECK_MS) if options._cancel_on else ms)
                 elif step == "verify":
                     request.report_verification(await self.verify(), self.now(), _random())
-                else:
-                    attempt = Attempt(self)
+                elif self.attempts == attempts or await self.announce_resend():
+                    attempt = Attempt(self, now)
                     try:
                         await self.reconnect(attempt)
                     except Exception as error:
-                        await self.report(attempt, error, unsent=True)
+                        self.report(attempt, error, unsent=True)
                     else:
                         self.attempt = attempt
                         return attempt
@@ -371,10 +564,26 @@ class _Run:
             self.error, self.note = error, f"the loop was interrupted by {error!r}"
             return None
 
+    async def announce_resend(self) -> bool:
+        """Calls `on_retry` if an attempt has failed. Returns whether to make the next one."""
+        if not self.failed:
+            return True
+        _logger().info("attempt %d failed: %s", self.failed.number, self.failed.status)
+        proceeds = False
+        try:
+            if self.options._on_retry:
+                await self.call(self.options._on_retry, self.failed)
+            proceeds = not self.is_cancelled()
+        finally:
+            if not proceeds:
+                self.request.cancel_unsent(self.now())
+        return proceeds
+
     async def sleep(self, ms: int) -> None:
-        began, default = self.now(), asyncio.sleep if self.is_async else time.sleep
-        await self.call(self.options._sleep or default, ms / 1000)
-        self.skipped_ms += max(0, ms - ((self.now() - began) & _CLOCK_MASK))
+        began, sleep = self.now(), self.options._sleep
+        await self.call(sleep or (_sleep_async if self.is_async else _sleep), ms / 1000)
+        if sleep:
+            self.skipped_ms += max(0, ms - ((self.now() - began) & _CLOCK_MASK))
 
     async def reconnect(self, attempt: Attempt) -> None:
         if self.options._reconnect and (attempt.lost != "nothing" or attempt.lost_leader):
@@ -386,15 +595,16 @@ class _Run:
         status = custom(error) if custom else None
         if status is None:
             return from_error(error, facts=self.options._facts)
-        return keep_doubt(status, error, self.options._facts)
+        return reclassified(error, status, self.options._facts.value)
 
-    async def report(self, attempt: Attempt, error: Exception, unsent: bool) -> None:
+    def report(self, attempt: Attempt, error: Exception, unsent: bool) -> None:
         options, request = self.options, self.request
-        self.error, self.note = error, ""
+        self.failed, self.note = attempt, ""
+        self.error = attempt.error = error
         self.inner_doubt = not unsent and any(map(wraps_doubt, contexts(error, attempt._outer)))
         if self.inner_doubt or isinstance(error, options._not_applied):
-            status = self.status = attempt.status = Status(0, 0)
-            doubt = known_doubt(error, options._facts, attempt._outer)
+            status = self.status = attempt.status = UNRECOGNIZED
+            doubt = known_doubt(error, options._facts.value, attempt._outer)
             if not (doubt or self.inner_doubt or attempt._commits):
                 return request.report_not_applied(self.now())
         else:
@@ -408,57 +618,68 @@ class _Run:
                 status = status.with_facts(Facts.SEVERAL_STEPS)
         status = request.report_failure(status, unsent, delay or 0, self.now(), _random())
         self.status = attempt.status = status
-        if request.stop_reason is None and status.advice != "continue":
-            _log.info("attempt %d failed: %s", attempt.number, status)
-            if options._on_retry:
-                await self.call(options._on_retry, attempt)
+        if request.doubt and self.doubt_began is None:
+            self.doubt_began = attempt._began
 
     async def verify(self) -> str | Status:
-        assert self.attempt and self.options._verify
+        assert self.options._verify
         try:
-            await self.reconnect(self.attempt)
+            await self.reconnect(self.attempt or Attempt(self, self.now()))
             answer = await self.call(self.options._verify, *self.args, **self.kwargs)
         except Exception as error:
             self.note = f"the last verification raised {error!r}"
             return self.classify(error)
         if isinstance(answer, Found):
-            self.attempt.result = answer.result
+            self.result = answer.result
+            if self.attempt:
+                self.attempt.result = answer.result
             return "found"
         if not isinstance(answer, _Absent):
             self.note = (
                 f"verify returned a value of type {type(answer).__name__}, "
                 "but must return derrno.Found(result), derrno.NOT_FOUND or derrno.RULED_OUT"
             )
-            return Status(0, 0)
+            return UNRECOGNIZED
         self.note, self.inner_doubt = f"verify returned {answer.name}", False
         return answer.value
 
     def finish(self) -> None:
         """Raises an exception unless the request succeeded."""
-        if (stop_reason := self.request.stop_reason) is None:
+        if (stopped := self.request.stop_reason) is None:
             return
-        if self.error is None:
-            raise Cancelled("the request was cancelled before its first attempt")
-        attempts, doubt = self.request.attempts, Doubt(self.request.doubt)
-        doubt = Doubt.UNKNOWN if self.inner_doubt else doubt
-        summary = f"after {attempts} attempt{'s' * (attempts != 1)} ({stop_reason[1]})"
+        (reason, description), attempts, error = stopped, self.attempts, self.error
+        doubt = Doubt.UNKNOWN if self.inner_doubt else Doubt(self.request.doubt)
+        summary = f"after {attempts} attempt{'s' * (attempts != 1)} ({description})"
         note = f"; {self.note}" if self.note else ""
         if not doubt:
+            if error is None:
+                error = Cancelled("the request stopped before its first attempt")
+            vars(error)["_derrno_ending"] = reason, attempts
             with contextlib.suppress(AttributeError):  # Python 3.10, or a frozen exception
-                cast(Any, self.error).add_note(f"derrno: stopped {summary}{note}")
-            raise self.error
+                cast(Any, error).add_note(f"derrno: stopped {summary}{note}")
+            raise error
         status = self.status
-        what = f"{status}: {status.message}" if status.domain else repr(self.error)
-        why = "" if Doubt.UNKNOWN in doubt else f". {doubt_message(doubt.value)}"
-        message = f"in doubt {summary}: {what}{note}{why}"
-        raise InDoubt(message, stop_reason[0], attempts, self.status, doubt) from self.error
+        what = "an earlier call ended in doubt" if error is None else repr(error)
+        message = f"{status}: {status.message}{note}" if status.domain else what + note
+        if Doubt.UNKNOWN not in doubt:
+            message += f". {doubt_message(doubt.value)}"
+            if missing := self.request.missing_facts:
+                message += f" Facts that would settle this, if true: {missing}."
+        in_doubt = InDoubt(f"in doubt {summary}: {message}", reason, attempts, status, doubt)
+        in_doubt._run = self
+        raise in_doubt from error
 
 
-def _check_seconds(**options: object) -> None:
+_SECONDS = int, float, type(None)
+
+
+def check_seconds(**options: object) -> None:
     for name, value in options.items():
-        if isinstance(value, bool) or not isinstance(value, int | float | None):
+        if value is None:
+            continue
+        if isinstance(value, bool) or not isinstance(value, (int, float)):
             raise TypeError(f"{name} must be a number of seconds, not {value!r}")
-        if value is not None and not value >= 0:
+        if not value >= 0:
             raise ValueError(f"{name} must be zero or more seconds, or math.inf, not {value!r}")
 
 
@@ -466,6 +687,22 @@ def _check_callable(**options: Callable[..., object] | None) -> None:
     for name, value in options.items():
         if not (value is None or callable(value)):
             raise TypeError(f"{name} must be a function, not {value!r}")
+
+
+def _logger() -> logging.Logger:
+    import logging
+
+    return logging.getLogger("derrno")
+
+
+def _sleep(seconds: float) -> None:
+    time.sleep(seconds)
+
+
+async def _sleep_async(seconds: float) -> None:
+    import asyncio
+
+    await asyncio.sleep(seconds)
 
 
 def _random() -> int:

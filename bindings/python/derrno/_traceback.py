@@ -1,45 +1,87 @@
-"""Finds the facts about a failed call that its traceback reveals.
+"""Finds what the traceback of a failed call reveals.
 
 Only the names of library functions are read, so a verdict does not depend on how the caller's line
-is written. If a client renames one of them, the fact is missed; the tests use the real clients.
+is written. If a client renames one of them, the mark is missed; the tests use the real clients.
+
+A traceback may add doubt. It removes doubt only for the clients and calls of the fault matrix.
 """
 
 from __future__ import annotations
 
 import sys
-import traceback
-from typing import NamedTuple, cast
+from types import FrameType
+from typing import Final, cast
 
-from ._facts import NO_FACTS, Facts
+# The marks of a traceback, as bits.
+CLIENT_CONNECT: Final = 1  # the matrix shows that this connect is not made in order to resend
+SOCKET_CONNECT: Final = 2  # any library can call this, also after it has delivered a first copy
+ASYNCPG_LOGIN: Final = 4
+RESENDS: Final = 8
+LATER_STEP: Final = 16
+KEY_CREATION: Final = 32  # nats-py reads, and may write again, after a conflict
+RAISED_BY_CLIENT: Final = 64  # a client of the matrix, whose exceptions account for their causes
+
+_MARKS = {  # by function and module
+    "connect": {
+        "asyncpg.connection": ASYNCPG_LOGIN,
+        "psycopg.connection": CLIENT_CONNECT,
+        "psycopg.connection_async": CLIENT_CONNECT,
+    },
+    "create": {"nats.js.kv": KEY_CREATION},
+    "create_connection": {"asyncio.base_events": SOCKET_CONNECT, "socket": SOCKET_CONNECT},
+    "create_unix_connection": {"asyncio.unix_events": SOCKET_CONNECT},
+    "sock_connect": {
+        "asyncio.proactor_events": SOCKET_CONNECT,
+        "asyncio.selector_events": SOCKET_CONNECT,
+    },
+    "_real_connect": {"ssl": SOCKET_CONNECT},
+    "__call__": {"kazoo.retry": RESENDS},
+    "_delete_recursive": {"kazoo.client": LATER_STEP},
+    # A commit expires an object's attributes, so reading one afterwards sends a hidden query.
+    "_fire_loader_callables": {"sqlalchemy.orm.attributes": LATER_STEP},
+    "refresh": {"sqlalchemy.orm.session": LATER_STEP},
+}
+_PURGE_AFTER_WRITING = ("nats.js.kv", "nats.js.object_store")
+_MATRIX_CLIENTS = ("fauna", "kazoo", "nats", "psycopg")
 
 
-class Call(NamedTuple):
-    """One frame of a traceback."""
-
-    module: str
-    function: str
-
-    @property
-    def package(self) -> str:
-        return self.module.partition(".")[0]
-
-    def is_in(self, functions: dict[str, set[str]]) -> bool:
-        return self.function in functions.get(self.module, ())
+def _module(frame: FrameType) -> str:
+    return str(frame.f_globals.get("__name__"))
 
 
-def calls_of(error: BaseException) -> list[Call]:
-    """Returns the frames of an exception's traceback, outermost first."""
-    frames = traceback.walk_tb(error.__traceback__)
-    return [Call(str(frame.f_globals.get("__name__")), frame.f_code.co_name) for frame, _ in frames]
+def _package(frame: FrameType) -> str:
+    return _module(frame).partition(".")[0]
+
+
+def marks_of(error: BaseException) -> int:
+    """Returns the marks of an exception's traceback."""
+    marks, entry, caller = 0, error.__traceback__, None
+    while entry is not None:
+        frame = entry.tb_frame
+        function = frame.f_code.co_name
+        if function in _MARKS:
+            marks |= _MARKS[function].get(_module(frame), 0)
+        elif function == "purge_stream" and caller and _module(caller) in _PURGE_AFTER_WRITING:
+            marks |= LATER_STEP
+        entry, caller = entry.tb_next, frame
+    return marks | RAISED_BY_CLIENT if caller and _package(caller) in _MATRIX_CLIENTS else marks
+
+
+def is_from_another_process(error: BaseException) -> bool:
+    """Returns whether a process pool has copied the exception, without its traceback and causes."""
+    return type(error.__cause__).__name__ in ("RemoteTraceback", "_RemoteTraceback")
 
 
 def being_handled(error: BaseException) -> BaseException | None:
     """Returns the exception that the failed call was handling when it raised `error`, even with
     `from None`. One that an outer caller was already handling has nothing to do with the call.
     """
-    caught = getattr(error.__context__, "__traceback__", None)
-    frames = (frame for frame, _ in traceback.walk_tb(error.__traceback__))
-    return error.__context__ if caught and caught.tb_frame in frames else None
+    caught, entry = getattr(error.__context__, "__traceback__", None), error.__traceback__
+    while caught and entry:
+        if entry.tb_frame is caught.tb_frame:
+            return error.__context__
+        entry = entry.tb_next
+    return None
 
 
 def contexts(error: BaseException, outer: BaseException | None) -> list[BaseException]:
@@ -60,53 +102,8 @@ def hidden_by_cleanup(error: BaseException, outer: BaseException | None) -> list
     chain, hidden = contexts(error, outer), []
     for later, earlier in zip(chain, chain[1:]):
         libraries = {type(each).__module__.partition(".")[0] for each in (later, earlier)}
-        catcher = next((call.package for call in calls_of(earlier)), "")
-        is_translated = later.__suppress_context__ or catcher in libraries | sys.stdlib_module_names
-        if isinstance(earlier, Exception) and not is_translated:
+        catcher = _package(earlier.__traceback__.tb_frame) if earlier.__traceback__ else ""
+        is_library = catcher in libraries or catcher in sys.stdlib_module_names
+        if isinstance(earlier, Exception) and not (later.__suppress_context__ or is_library):
             hidden.append(earlier)
     return hidden
-
-
-def passed_through(error: BaseException, functions: dict[str, set[str]]) -> bool:
-    """Returns whether the traceback includes one of the functions, which are listed by module."""
-    return any(call.is_in(functions) for call in calls_of(error))
-
-
-# The fault matrix shows that these clients do not connect in order to resend a request.
-CLIENT_CONNECTS = {
-    "kazoo.client": {"start"},
-    "nats.aio.client": {"connect"},
-    "psycopg.connection": {"connect"},
-    "psycopg.connection_async": {"connect"},
-}
-# Any library can call these, also after it has delivered a first copy.
-SOCKET_CONNECTS = {
-    "asyncio.base_events": {"create_connection"},
-    "asyncio.proactor_events": {"sock_connect"},
-    "asyncio.selector_events": {"sock_connect"},
-    "asyncio.unix_events": {"create_unix_connection"},
-    "socket": {"create_connection"},
-    "ssl": {"_real_connect"},
-}
-_RESENDS = {"kazoo.retry": {"__call__"}}
-_LATER_STEPS = {
-    "kazoo.client": {"_delete_recursive"},
-    # A commit expires an object's attributes, so reading one afterwards sends a hidden query.
-    "sqlalchemy.orm.attributes": {"_fire_loader_callables"},
-    "sqlalchemy.orm.session": {"refresh"},
-}
-
-
-def visible_facts(error: BaseException) -> Facts:
-    """Returns the facts that the traceback shows."""
-    calls, facts = calls_of(error), NO_FACTS
-    if passed_through(error, CLIENT_CONNECTS):
-        facts |= Facts.NOT_SENT
-    if passed_through(error, _RESENDS):
-        facts |= Facts.RESENT
-    if passed_through(error, _LATER_STEPS) or any(
-        call.module in ("nats.js.kv", "nats.js.object_store") and callee.function == "purge_stream"
-        for call, callee in zip(calls, calls[1:])
-    ):
-        facts |= Facts.SEVERAL_STEPS
-    return facts

@@ -21,7 +21,7 @@ class transaction:
     """Runs a `with` or `async with` block as one transaction of a psycopg 3 connection.
 
     If the transaction fails before its commit is sent, the exception has `Facts.BEFORE_COMMIT`, so
-    `retry(transaction=True, new_session=True)` reruns it even after a lost connection. Once it
+    `retry(30, "transaction", new_session=True)` reruns it even after a lost connection. Once it
     has committed, any failure of the same attempt is in doubt. `psycopg.Rollback` propagates like
     any other exception, so that the loop does not report a success.
 

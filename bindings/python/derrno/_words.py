@@ -67,7 +67,9 @@ Origin: TypeAlias = Literal[
 Lost: TypeAlias = Literal[
     "nothing", "statement", "transaction", "link", "session", "handle", "node"
 ]
-Operation: TypeAlias = Literal["read", "write", "idempotent", "unique", "several_steps"]
+Operation: TypeAlias = Literal[
+    "read", "single_write", "idempotent", "unique", "transaction", "several_steps"
+]
 StopReason: TypeAlias = Literal[
     "not_retryable",
     "unlisted",

@@ -7,7 +7,8 @@ use pyo3::pyclass::CompareOp;
 use pyo3::sync::PyOnceLock;
 use pyo3::types::PyType;
 
-use crate::identity::{AnyCode, PyCode, compare, hash};
+use crate::arguments::{DomainArg, Native};
+use crate::identity::{PyCode, compare, hash};
 use crate::{operation, value_error, words};
 
 /// The result of a call, and its classification. A status consists of a `Code`, a context, and facts
@@ -74,47 +75,22 @@ impl From<&derrno_codes::Cause> for Cause {
     }
 }
 
-/// A domain, given by name or by number.
-#[derive(FromPyObject)]
-pub(crate) enum DomainArg {
-    Name(String),
-    Number(u8),
-}
-
-impl DomainArg {
-    pub(crate) fn domain(self) -> PyResult<Domain> {
-        match self {
-            DomainArg::Number(number) => Ok(Domain::new(number)),
-            DomainArg::Name(name) => match Domain::by_name(&name) {
-                Some(domain) => Ok(domain),
-                None => value_error(format!("unknown domain {name:?}; see derrno.domains()")),
-            },
-        }
-    }
-}
-
 /// The arguments that pickle uses to restore a code: the domain, the native number, the
 /// context and facts, and the note.
 type Parts = (u8, i32, u32, String);
 
-/// A native number, or a name.
+/// An argument of which only the code matters.
 #[derive(FromPyObject)]
-pub(crate) enum Native {
-    Number(i32),
-    Name(String),
+enum AnyCode<'py> {
+    Code(PyRef<'py, PyCode>),
+    Status(PyRef<'py, PyStatus>),
 }
 
-impl Native {
-    pub(crate) fn in_domain(self, domain: Domain) -> PyResult<Status> {
-        let name = match self {
-            Native::Number(native) => return Ok(Status::new(domain, native)),
-            Native::Name(name) => name,
-        };
-        match (domain.status_by_name(&name), domain.parse_native(&name)) {
-            (Some(status), _) => Ok(status),
-            // A valid SQLSTATE is accepted even if it is unlisted.
-            (None, Some(native)) if domain.is_sqlstate() => Ok(Status::new(domain, native)),
-            _ => value_error(format!("{domain} has no code named {name:?}")),
+impl AnyCode<'_> {
+    fn code(&self) -> derrno::Code {
+        match self {
+            AnyCode::Code(code) => code.0,
+            AnyCode::Status(status) => status.status.code(),
         }
     }
 }
@@ -198,11 +174,31 @@ impl PyStatus {
                 "facts must be a derrno.Facts, such as Facts.READ, not {facts:?}"
             )));
         }
-        let facts = Facts::from_bits(facts.getattr("value")?.extract()?);
-        Ok(PyStatus {
-            status: self.status.with_facts(facts),
+        Ok(self.with_bits(facts.getattr("value")?.extract()?))
+    }
+
+    // The package classifies with plain bits, because `enum.Flag` is slow.
+    #[pyo3(name = "_with")]
+    fn with_bits(&self, facts: u16) -> PyStatus {
+        PyStatus {
+            status: self.status.with_facts(Facts::from_bits(facts)),
             note: self.note.clone(),
-        })
+        }
+    }
+
+    #[getter(_facts)]
+    fn fact_bits(&self) -> u16 {
+        self.status.facts().bits()
+    }
+
+    /// The bits of the doubt, where any effect but "not_applied" has some.
+    #[getter(_risk)]
+    fn risk(&self) -> u8 {
+        let verdict = self.verdict();
+        match verdict.doubt() {
+            Doubt::NONE if verdict.effect() != Effect::NOT_APPLIED => Doubt::UNKNOWN.bits(),
+            doubt => doubt.bits(),
+        }
     }
 
     /// Returns a copy of the status in another context, with the same facts.
@@ -229,7 +225,8 @@ impl PyStatus {
     }
 
     fn __richcmp__(&self, other: &Bound<'_, PyAny>, op: CompareOp) -> Py<PyAny> {
-        compare(self.status.code(), other, op)
+        let code = other.extract::<AnyCode<'_>>().ok().map(|any| any.code());
+        compare(other.py(), self.status.code(), code, op)
     }
 
     fn __hash__(&self) -> u64 {
@@ -503,7 +500,7 @@ impl PyStatus {
     /// Pass `new_session=True` only if a lost session is replaced, and the request does not depend
     /// on the old one, as it would on a lock. Raises ValueError for contradictory arguments.
     #[pyo3(signature = (
-        operation = "write", *, transaction = false, rereads = false, new_session = false
+        operation, *, transaction = false, rereads = false, new_session = false
     ))]
     fn may_retry(
         &self,

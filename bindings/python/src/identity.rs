@@ -5,7 +5,7 @@ use pyo3::prelude::*;
 use pyo3::pyclass::CompareOp;
 use pyo3::types::{PyBool, PyType};
 
-use crate::code::{DomainArg, Native, PyStatus};
+use crate::arguments::{DomainArg, Native};
 
 /// The identity of an error: a domain and a native number. It equals every `Status` that has it.
 ///
@@ -43,7 +43,9 @@ impl PyCode {
     }
 
     fn __richcmp__(&self, other: &Bound<'_, PyAny>, op: CompareOp) -> Py<PyAny> {
-        compare(self.0, other, op)
+        // For a `Status`, Python goes on to ask that class, with the operands swapped.
+        let code = other.extract::<PyRef<'_, PyCode>>().ok().map(|code| code.0);
+        compare(other.py(), self.0, code, op)
     }
 
     fn __hash__(&self) -> u64 {
@@ -64,32 +66,15 @@ impl PyCode {
     }
 }
 
-/// An argument of which only the code matters.
-#[derive(FromPyObject)]
-pub(crate) enum AnyCode<'py> {
-    Code(PyRef<'py, PyCode>),
-    Status(PyRef<'py, PyStatus>),
-}
-
-impl AnyCode<'_> {
-    pub(crate) fn code(&self) -> Code {
-        match self {
-            AnyCode::Code(code) => code.0,
-            AnyCode::Status(status) => status.status.code(),
-        }
-    }
-}
-
 /// Python cannot reject `status == code` before it runs, so it must give the expected answer. Every
 /// comparison then has to look at the code alone, or equality would not be transitive.
-pub(crate) fn compare(code: Code, other: &Bound<'_, PyAny>, op: CompareOp) -> Py<PyAny> {
-    let py = other.py();
-    match other.extract::<AnyCode<'_>>() {
-        Ok(other) => {
-            let holds = op.matches(code.cmp(&other.code()));
+pub(crate) fn compare(py: Python<'_>, code: Code, other: Option<Code>, op: CompareOp) -> Py<PyAny> {
+    match other {
+        Some(other) => {
+            let holds = op.matches(code.cmp(&other));
             PyBool::new(py, holds).to_owned().into_any().unbind()
         }
-        Err(_) => py.NotImplemented(),
+        None => py.NotImplemented(),
     }
 }
 

@@ -4,6 +4,7 @@
 //! The Python API is documented in `derrno/_native.pyi`. The only unsafe code is PyO3's.
 #![forbid(unsafe_code)]
 
+mod arguments;
 mod code;
 mod identity;
 mod operation;

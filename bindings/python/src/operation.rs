@@ -14,14 +14,15 @@ pub(crate) fn parse(
 ) -> PyResult<Operation> {
     let plain = match name {
         "read" => Operation::READ,
-        "write" => Operation::SINGLE_WRITE,
+        "single_write" => Operation::SINGLE_WRITE,
         "idempotent" => Operation::IDEMPOTENT,
         "unique" => Operation::UNIQUE,
+        "transaction" => Operation::TRANSACTION,
         "several_steps" => Operation::SEVERAL_STEPS,
         _ => {
             return value_error(format!(
-                "unknown operation {name:?}; use \"read\", \"write\", \"idempotent\", \"unique\" \
-                 or \"several_steps\""
+                "unknown operation {name:?}; use \"read\", \"single_write\", \"idempotent\", \
+                 \"unique\", \"transaction\" or \"several_steps\""
             ));
         }
     };
@@ -34,11 +35,12 @@ pub(crate) fn parse(
     }
     value_error(if plain == Operation::UNIQUE {
         "\"unique\" contradicts rereads=True, because the server cannot recognize an attempt with \
-         a new version as a second copy; use \"write\" with rereads=True"
+         a new version as a second copy; use \"single_write\" with rereads=True"
             .to_owned()
     } else {
         "\"several_steps\" contradicts transaction=True and rereads=True, because it is never \
-         resent; use \"write\" if the steps are rolled back together, or only the last one writes"
+         resent; use \"transaction\" if the steps are rolled back together, or \"single_write\" if \
+         only the last one writes"
             .to_owned()
     })
 }

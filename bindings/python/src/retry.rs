@@ -25,6 +25,11 @@ fn ms(seconds: f64) -> u32 {
     ((seconds * 1000.0).round() as u32).min(FOREVER - 1)
 }
 
+/// Converts the age of a key to milliseconds, rounding up. In the engine, zero means unstated.
+fn age_ms(seconds: f64) -> u32 {
+    ((seconds * 1000.0).ceil() as u32).max(1)
+}
+
 /// Returns the process-wide monotonic time in milliseconds. The value wraps around at 2^32.
 #[pyfunction]
 pub(crate) fn now() -> u32 {
@@ -35,10 +40,8 @@ pub(crate) fn now() -> u32 {
 /// Explains which options the engine rejected, and how to fix them.
 fn contradiction(options: &retry::Options, name: &str, reason: StopReason) -> String {
     let has = |fact| options.facts.contains(fact);
-    let message = if reason == StopReason::DedupWindow {
-        "the timeout of a \"unique\" request exceeds half of dedup_window, or 60 s if that is not \
-         set, so a late resend could be stored again; shorten the timeout, or set dedup_window to \
-         how long the server remembers the key: math.inf for a primary key or a path"
+    let message = if options.resumed && !matches!(name, "idempotent" | "unique") {
+        "only an \"idempotent\" or \"unique\" request can be resumed; remove resumed and key_age"
     } else if options.can_verify && name == "read" {
         "a \"read\" is never in doubt, so it has nothing to verify; remove verify"
     } else if options.can_verify && name == "several_steps" {
@@ -57,7 +60,11 @@ fn contradiction(options: &retry::Options, name: &str, reason: StopReason) -> St
         "min_pause exceeds max_pause; lower the first or raise the second"
     } else if has(Facts::BEFORE_COMMIT) {
         "Facts.BEFORE_COMMIT describes one statement of an open transaction, which contradicts \
-         transaction=True and new_session=True; retry the whole transaction without the fact"
+         \"read\", a whole transaction and new_session=True; retry the whole transaction without \
+         the fact"
+    } else if options.resumed && options.key_age_ms == 0 {
+        "the key of a resumed \"unique\" request can expire; pass key_age, or \
+         dedup_window=math.inf for a primary key or a path"
     } else {
         return reason.to_string();
     };
@@ -83,6 +90,8 @@ impl Options {
         min_pause: f64,
         max_pause: Option<f64>,
         dedup_window: Option<f64>,
+        resumed: bool,
+        key_age: Option<f64>,
     ) -> PyResult<Options> {
         let parsed = operation::parse(operation, transaction, rereads, new_session)?;
         let mut options = retry::Options::new(ms(timeout), parsed);
@@ -92,10 +101,19 @@ impl Options {
         // In the engine, zero selects the default.
         options.max_pause_ms = max_pause.map_or(0, |pause| ms(pause).max(1));
         options.dedup_window_ms = dedup_window.map_or(0, |window| ms(window).max(1));
+        options.resumed = resumed;
+        options.key_age_ms = key_age.map_or(0, age_ms);
         match retry::Request::new(&options, 0).stop_reason() {
             None => Ok(Options(options)),
             Some(reason) => value_error(contradiction(&options, operation, reason)),
         }
+    }
+
+    /// Records a request whose first attempt succeeded.
+    fn record_success(&self, budget: &Budget) {
+        let mut request = retry::Request::new(&self.0, 0);
+        request.poll(0);
+        request.report_success(Some(&budget.0));
     }
 }
 
@@ -129,11 +147,12 @@ impl Request {
 
 #[pymethods]
 impl Request {
+    /// `aged` is the number of seconds that have passed since the options were created.
     #[new]
-    fn new(options: &Options, budget: Option<Py<Budget>>, resent: bool, now: u32) -> Request {
+    fn new(options: &Options, budget: Option<Py<Budget>>, aged: f64, now: u32) -> Request {
         let mut options = options.0;
-        if resent {
-            options.resumed = true;
+        if options.key_age_ms != 0 {
+            options.key_age_ms = options.key_age_ms.saturating_add(ms(aged));
         }
         Request {
             state: Mutex::new(retry::Request::new(&options, now)),
@@ -168,6 +187,13 @@ impl Request {
     #[getter]
     fn lost_leader(&self) -> bool {
         lock(&self.state).lost_leader()
+    }
+
+    /// The names of the facts that would have settled the doubt, separated by commas.
+    #[getter]
+    fn missing_facts(&self) -> String {
+        let facts = lock(&self.state).missing_facts();
+        facts.names().collect::<Vec<_>>().join(", ")
     }
 
     /// Returns the name of the next step, and the delay in milliseconds if the step is "wait".
@@ -212,9 +238,7 @@ impl Request {
 
     /// Records an attempt that the application ended without changing anything.
     fn report_not_applied(&self, now: u32) {
-        let mut failure = Failure::new(&Status::new(derrno::Domain::new(0), 0));
-        failure.unsent = true;
-        failure.verdict = Verdict::from_kind(Kind::FAILED_PRECONDITION);
+        let failure = unsent(Kind::FAILED_PRECONDITION);
         lock(&self.state).report_failure(&failure, self.budget(), now, 0);
     }
 
@@ -232,6 +256,21 @@ impl Request {
     fn cancel(&self) {
         lock(&self.state).cancel();
     }
+
+    /// Cancels the request instead of making the attempt that `poll` has asked for.
+    fn cancel_unsent(&self, now: u32) {
+        let mut state = lock(&self.state);
+        state.report_failure(&unsent(Kind::UNAVAILABLE), None, now, 0);
+        state.cancel();
+    }
+}
+
+/// Returns the failure of an attempt that changed nothing.
+fn unsent(kind: Kind) -> Failure {
+    let mut failure = Failure::new(&Status::new(derrno::Domain::new(0), 0));
+    failure.verdict = Verdict::from_kind(kind);
+    failure.unsent = true;
+    failure
 }
 
 #[derive(FromPyObject)]

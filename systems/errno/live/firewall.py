@@ -112,7 +112,7 @@ if sys.argv[1:] != ["isolated"]:
 ip("link set lo up")
 
 refused = broken("a firewall rejects the connection", errno.ECONNREFUSED, icmp(3))
-assert not refused.may_retry() and refused.may_retry("idempotent"), refused
+assert not refused.may_retry("single_write") and refused.may_retry("idempotent"), refused
 broken("an IPv6 firewall rejects the connection", errno.EACCES, icmpv6_prohibited, "::1")
 broken("the network is unreachable", errno.ENETUNREACH, icmp(0))
 broken("the host is unreachable", errno.EHOSTUNREACH, icmp(1))

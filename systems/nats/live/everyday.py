@@ -91,7 +91,7 @@ with refusing() as nowhere:
 conflicts = []
 
 
-@derrno.retry(TIMEOUT, rereads=True, facts=FACTS, on_retry=conflicts.append)
+@derrno.retry(TIMEOUT, "single_write", rereads=True, facts=FACTS, on_retry=conflicts.append)
 async def increment():
     entry = await kv.get("key")
     await kv.update("key", b"%d" % (int(entry.value) + 1), entry.revision)

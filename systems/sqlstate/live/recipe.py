@@ -100,7 +100,7 @@ def conflict(write, *arguments):
 def retry_one_statement():
     with psycopg.connect(CONNINFO, autocommit=True) as db:
         db.execute("BEGIN ISOLATION LEVEL SERIALIZABLE; INSERT INTO orders VALUES (5)")
-        for attempt in derrno.retry(30, facts=derrno.Facts.BEFORE_COMMIT):
+        for attempt in derrno.retry(30, "single_write", facts=derrno.Facts.BEFORE_COMMIT):
             with attempt:
                 db.execute("UPDATE totals SET orders = orders + 1")
 
@@ -112,7 +112,7 @@ print("transactions counted:", link.value("SELECT orders FROM totals"))
 
 def misuse(item, *statements, begin=False, then="SELECT 1"):
     """psycopg's own block returns normally from several of these, without having committed."""
-    for attempt in derrno.retry(TIMEOUT, transaction=True, new_session=True):
+    for attempt in derrno.retry(TIMEOUT, "transaction", new_session=True):
         with attempt, contextlib.closing(psycopg.connect(CONNINFO)) as db:
             if begin:
                 db.execute("SELECT 1")
@@ -146,7 +146,7 @@ def fatal_after_commit(item, has_id):
     conninfo = f"{CONNINFO} client_encoding=LATIN1"
     if has_id:
         return write_once(conninfo, str(item), lambda db: db.execute(sql), TIMEOUT)
-    for attempt in derrno.retry(TIMEOUT, transaction=True, new_session=True):
+    for attempt in derrno.retry(TIMEOUT, "transaction", new_session=True):
         with attempt, psycopg.connect(conninfo) as db, derrno.transaction(db):
             db.execute(sql)
 
@@ -159,9 +159,8 @@ def overrun(item):
     def find():
         return derrno.Found() if stored(item) == "1" else derrno.NOT_FOUND
 
-    for attempt in derrno.retry(0.1, verify=find):
+    for attempt in derrno.retry(0, "single_write", verify=find):
         with attempt, psycopg.connect(CONNINFO, autocommit=True) as db:
-            until("the deadline passes", lambda: attempt.remaining == 0)
             relay.lose_once("response", b"INSERT")
             db.execute(f"INSERT INTO orders VALUES ({item})")
 

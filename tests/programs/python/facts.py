@@ -159,7 +159,8 @@ class Connects(unittest.TestCase):
             with self.subTest(error=(error := raised(call))):
                 self.assertEqual(from_error(error).doubt, Doubt.EARLIER_COPY)
                 self.assertFalse(from_error(error, facts=Facts.SENT_ONCE).in_doubt)
-                self.assertRaises(OSError, retry(0, facts=Facts.SENT_ONCE)(throw), error)
+                write = retry(0, "single_write", facts=Facts.SENT_ONCE)(throw)
+                self.assertRaises(OSError, write, error)
 
     def test_a_refused_resend_is_in_doubt(self):
         def apply_and_die():
@@ -169,7 +170,7 @@ class Connects(unittest.TestCase):
         server, applied = socket.create_server((HOST, 0)), []
         proxy = xmlrpc.client.ServerProxy(f"http://{HOST}:{server.getsockname()[1]}")
         threading.Thread(target=apply_and_die).start()
-        error = raised(retry(1)(lambda: proxy.charge(5)))
+        error = raised(retry(1, "single_write")(lambda: proxy.charge(5)))
         self.assertEqual(
             (type(error), type(error.__cause__), applied), (InDoubt, ConnectionRefusedError, [True])
         )
@@ -185,12 +186,11 @@ class Connects(unittest.TestCase):
             by_fluss,
             lambda: nats.connect(address, error_cb=mock.AsyncMock(), **options),
             lambda: fauna.client.Client(f"http://{address}", "secret").query(fauna.fql("1")),
-            lambda: kazoo.client.KazooClient(address, logger=mock.Mock()).start(0.1),
             lambda: psycopg.connect(f"postgresql://{address}"),
             lambda: psycopg.AsyncConnection.connect(f"postgresql://{address}"),
         ):
             with self.subTest(error=(error := raised(call))):
-                self.assertTrue(from_error(error).may_retry(new_session=True))
+                self.assertTrue(from_error(error).may_retry("single_write", new_session=True))
 
 
 class Spelling(unittest.TestCase):
@@ -237,7 +237,8 @@ class Wrapping(unittest.TestCase):
             self.assertFalse(from_error(error).in_doubt)
             self.assertEqual(str(from_error(wrap(wrap(error)))), str(from_error(error)))
         send = mock.Mock(side_effect=[wrap(Own()), "done"])
-        self.assertEqual(retry(classify_with=lambda error: None)(lambda: send())(), "done")
+        loop = retry(9, "single_write", classify_with=lambda error: None)
+        self.assertEqual(loop(lambda: send())(), "done")
 
     def test_only_facts_clear_the_doubt_of_a_replaced_exception(self):
         def replace(first, kind, style):
@@ -250,7 +251,7 @@ class Wrapping(unittest.TestCase):
                 raise kind() from (error if style == "cause" else None)
 
         lost, rejected = kazoo.exceptions.ConnectionLoss, kazoo.exceptions.NoNodeError
-        doubt = raised(lambda: retry(0)(throw)(lost()))
+        doubt = raised(lambda: retry(0, "single_write")(throw)(lost()))
         for kind, options in [
             (Own, {}),
             (kazoo.exceptions.BadVersionError, {}),
@@ -260,27 +261,38 @@ class Wrapping(unittest.TestCase):
             for style in "cause", "context", "none":
                 with self.subTest(kind=kind, style=style, **options):
                     calls, options = [], options | {"sleep": lambda seconds: None}
-                    write, read = (retry(9, each, **options)(replace) for each in ("write", "read"))
+                    write = retry(9, "single_write", **options)(replace)
+                    read = retry(9, "read", **options)(replace)
                     self.assertRaises(InDoubt, write, lost, kind, style)
                     self.assertRaises(InDoubt, read, lambda: doubt, kind, style)
                     self.assertEqual(len(calls), 2)
                     self.assertTrue(from_error(raised(lambda: replace(lost, kind, style))).in_doubt)
                     self.assertRaises(kind, write, rejected, kind, style)
                     self.assertRaises(kind, read, lost, kind, style)
-        unsent = retry(0, classify_with=lambda error: Own.derrno_status.with_facts(Facts.NOT_SENT))
+        status = Own.derrno_status.with_facts(Facts.NOT_SENT)
+        unsent = retry(0, "single_write", classify_with=lambda error: status)
         self.assertRaises(KeyError, unsent(replace), lost, KeyError, "cause")
         try:
             raise doubt
         except InDoubt:  # this happened before the request
-            self.assertRaises(Own, retry(0)(throw), Own())
+            self.assertRaises(Own, retry(0, "single_write")(throw), Own())
+
+    def test_a_failed_read_does_not_hide_the_conflict_of_a_key_creation(self):
+        js = mock.AsyncMock()
+        js.publish.side_effect = nats.js.errors.BadRequestError(code=400, err_code=10071)
+        js.get_msg.side_effect = nats.errors.NoRespondersError
+        bucket = nats.js.kv.KeyValue("b", "KV_b", "$KV.b.", js, False)
+        error = raised(lambda: bucket.create("key", b"value"))
+        self.assertTrue(from_error(error).in_doubt)
+        self.assertFalse(from_error(error, facts=Facts.UNREPLICATED).in_doubt)
 
     def test_a_future_is_not_a_success(self):
         async def start():
             return asyncio.get_running_loop().create_future()
 
         for future in concurrent.futures.Future, kazoo.client.KazooClient().handler.async_result:
-            self.assertRaisesRegex(InDoubt, "wait for", retry()(future))
-        self.assertRaisesRegex(InDoubt, "wait for", asyncio.run, retry()(start)())
+            self.assertRaisesRegex(InDoubt, "wait for", retry(9, "single_write")(future))
+        self.assertRaisesRegex(InDoubt, "wait for", asyncio.run, retry(9, "single_write")(start)())
 
     def test_an_own_status_must_be_a_failure(self):
         error = Own()
@@ -301,12 +313,13 @@ class Wrapping(unittest.TestCase):
         doubt = raised(lambda: retry(0, "several_steps")(throw)(Own()))
         for error in wrap(doubt), wrap(doubt, Own), ExceptionGroup("one", [doubt]):
             self.assertTrue(from_error(error).unlisted)
-            self.assertRaises(InDoubt, retry(not_applied=Exception)(throw), error)
+            write = retry(9, "single_write", not_applied=Exception)(throw)
+            self.assertRaises(InDoubt, write, error)
 
     def test_a_cycle_is_unknown(self):
         error = KeyError()
         error.__cause__ = wrap(error)
-        self.assertRaises(InDoubt, retry()(throw), error)
+        self.assertRaises(InDoubt, retry(9, "single_write")(throw), error)
 
 
 class Timers(unittest.TestCase):

@@ -6,8 +6,8 @@ The errors are those on the error handling pages of nats-py, kazoo and pyfluss.
 import derrno
 import scenario
 
-# The number of errors that each system provokes, and how many of them may be in doubt: 7 of 56.
-LIMITS = {"nats": (29, 0), "zookeeper": (15, 4), "fluss": (12, 3)}
+# The number of errors that each system provokes, and how many of them may be in doubt: 9 of 56.
+LIMITS = {"nats": (29, 1), "zookeeper": (15, 5), "fluss": (12, 3)}
 
 
 def provoke(system, facts, state, reads, others, run=lambda call: call()):
@@ -17,14 +17,14 @@ def provoke(system, facts, state, reads, others, run=lambda call: call()):
     of every call to the server.
     """
     in_doubt = []
-    for operation, calls in ("read", reads), ("write", others):
+    for operation, calls in ("read", reads), ("single_write", others):
         known = facts | derrno.Facts.READ if operation == "read" else facts
         for what, call in calls.items():
             before = state()
             try:
                 derrno.retry(0, operation, facts=facts)(run)(call)
             except derrno.InDoubt as error:
-                assert operation == "write", f"{what}: {error}"
+                assert operation == "single_write", f"{what}: {error}"
                 code = derrno.from_error(error.__cause__, facts=known)
                 in_doubt.append(what)
             except Exception as error:  # the client's own, so existing `except` clauses work

@@ -11,7 +11,7 @@ import random
 import sqlite3
 import tempfile
 import threading
-import types
+import time
 import typing
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -42,6 +42,7 @@ EXISTS, STALE, BUSY = "zookeeper:NODEEXISTS", "zookeeper:BADVERSION", "zookeeper
 NOT_LEADER = "dqlite:SQLITE_IOERR_NOT_LEADER"
 REPLICATED_CONFLICT = "jetstream:10071"  # in doubt only because of other replicas
 CODES = {row.verdict: row for domain in derrno.domains() for row in derrno.rows(domain)}.values()
+USUAL = {"timeout": 30, "operation": "single_write"}
 
 
 def script(*ends):
@@ -70,15 +71,15 @@ class Blocking(unittest.TestCase):
             self.ms += round(seconds * 1000)
 
         self.enterContext(mock.patch.object(_retry, "_now", lambda: self.ms % 2**32))
-        for module in "time", "asyncio":
-            self.enterContext(mock.patch.object(_retry, module, types.SimpleNamespace(sleep=sleep)))
+        for name in "_sleep", "_sleep_async":
+            self.enterContext(mock.patch.object(_retry, name, sleep))
 
     def invoke(self, loop, *args, **kwargs):
         return loop(self.send)(*args, **kwargs)
 
     def call(self, *ends, **options):
         self.send, self.began = script(*ends), self.ms
-        return self.invoke(retry(**{"classify_with": classify} | options))
+        return self.invoke(retry(**USUAL | {"classify_with": classify} | options))
 
     def raised(self, kind, *ends, **options):
         with self.assertRaises(kind) as caught:
@@ -91,7 +92,7 @@ class Blocking(unittest.TestCase):
         for operation, *values in choices:
             options = dict(zip(names, values), operation=operation)
             try:
-                retry(**options)
+                retry(30, **options)
             except ValueError:
                 self.assertRaises(ValueError, derrno.no_response().may_retry, **options)
                 continue
@@ -120,13 +121,48 @@ class Blocking(unittest.TestCase):
     def test_a_resumed_request_that_cannot_connect_stays_in_doubt(self):
         refused = LOST + "+not_sent"
         self.raised(Failed, refused, operation="unique")
-        with derrno.resumed():
-            self.raised(InDoubt, refused, operation="unique")
-        self.raised(Failed, refused, operation="unique")
+        self.raised(InDoubt, refused, operation="unique", key_age=0)
+        self.raised(InDoubt, refused, operation="idempotent", resumed=True)
+
+    def test_an_old_key_is_verified_but_not_sent(self):
+        old = {"operation": "unique", "key_age": 60}
+        error = self.raised(InDoubt, "done", **old)
+        self.assertEqual((error.stop_reason, error.attempts), ("dedup_window", 0))
+        self.assertEqual(self.call("done", verify=script(Found("ours")), **old), "ours")
+        self.assertEqual(self.send.calls, [])
+        self.assertEqual(self.call("done", **old | {"key_age": 59}), "done")
+
+    def test_a_key_ages_until_its_loop_is_used(self):
+        self.send, loop = script("done"), retry(30, "unique", key_age=1)
+        with mock.patch.object(time, "monotonic", return_value=time.monotonic() + 60):
+            self.assertRaises(InDoubt, self.invoke, loop)
+
+    def test_the_window_and_the_timeout_include_the_first_attempt(self):
+        def slow():
+            self.ms += 61_000
+            raise Failed(LOST)
+
+        self.send = slow
+        for timeout, reason in (600, "dedup_window"), (30, "deadline"):
+            with self.assertRaises(InDoubt) as caught:
+                self.invoke(retry(timeout, "unique", classify_with=classify))
+            self.assertEqual((caught.exception.stop_reason, caught.exception.attempts), (reason, 1))
+
+    def test_on_retry_precedes_each_resend(self):
+        seen = []
+        error = self.raised(Failed, BUSY, timeout=2, on_retry=seen.append)
+        self.assertEqual(derrno.stop_reason(error), "deadline")
+        self.assertEqual(derrno.attempts(error), len(self.send.calls))
+        self.assertEqual([each.number for each in seen], list(range(1, len(self.send.calls))))
+        self.assertEqual((type(seen[0].error), seen[0].status), (Failed, Status.parse(BUSY)))
+        self.call(LOST, verify=script(NOT_FOUND, Found()), on_retry=self.fail)
+        self.raised(KeyError, BUSY, "done", on_retry=script(KeyError()))  # nothing is in flight
 
     def test_a_lost_session_is_retried_only_with_new_session(self):
         options = {"operation": "idempotent", "reconnect": script(None)}
-        self.assertEqual(self.raised(InDoubt, EXPIRED, "done", **options).reason, "session_lost")
+        error = self.raised(InDoubt, EXPIRED, "done", **options)
+        self.assertEqual(error.stop_reason, "session_lost")
+        self.assertEqual(self.call(EXPIRED, "done", operation="read"), "done")
         self.assertEqual(self.call(EXPIRED, "done", new_session=True, **options), "done")
 
     def test_a_compare_and_set_that_rereads_is_not_resent_in_doubt(self):
@@ -144,7 +180,7 @@ class Blocking(unittest.TestCase):
         error = self.raised(InDoubt, LOST, EXISTS, operation="unique")
         for each in error, pickle.loads(pickle.dumps(error)):
             self.assertEqual(
-                (str(each), each.reason, each.attempts, each.status, each.doubt),
+                (str(each), each.stop_reason, each.attempts, each.status, each.doubt),
                 (str(error), "not_retryable", 2, Status.parse(EXISTS), Doubt.UNKNOWN),
             )
 
@@ -171,7 +207,8 @@ class Blocking(unittest.TestCase):
 
     def test_facts(self):
         error = self.raised(InDoubt, REPLICATED_CONFLICT, "done", rereads=True)
-        self.assertTrue(str(error).endswith(error.status.reason), error)
+        hint = " Facts that would settle this, if true: unreplicated."
+        self.assertTrue(str(error).endswith(error.status.reason + hint), error)
         self.assertEqual(
             self.call(REPLICATED_CONFLICT, 1, rereads=True, facts=Facts.UNREPLICATED), 1
         )
@@ -183,7 +220,7 @@ class Blocking(unittest.TestCase):
 
     def test_verify_receives_the_arguments_and_outlasts_an_outage(self):
         self.send, verify = script(LOST), script(*[LOST] * 15, NOT_FOUND, Found("ours"))
-        loop = retry(verify=verify, classify_with=classify)
+        loop = retry(30, "single_write", verify=verify, classify_with=classify)
         self.assertEqual((self.invoke(loop, 1, function=2), len(self.send.calls)), ("ours", 1))
         self.assertEqual(verify.calls[-1], ((1,), {"function": 2}))
 
@@ -231,7 +268,7 @@ class Blocking(unittest.TestCase):
         options = {"cancel_on": event, "on_retry": lambda _: event.set()}
         with self.assertLogs("derrno", "INFO"):
             error = self.raised(InDoubt, LOST, "done", operation="unique", **options)
-        self.assertEqual(error.reason, "cancelled")
+        self.assertEqual(error.stop_reason, "cancelled")
         self.raised(derrno.Cancelled, "done", **options)
         self.assertEqual(self.send.calls, [])
         for end in KeyboardInterrupt, asyncio.CancelledError:
@@ -272,8 +309,6 @@ class Usage(unittest.TestCase):
             ("transaction", steps | {"transaction": True}),
             ("verify", steps | {"verify": print}),
             ("verify", {"operation": "read", "verify": print}),
-            *(("dedup_window", unique | {"timeout": each}) for each in (61, None, math.inf)),
-            ("dedup_window", unique | {"dedup_window": 0}),
             ("dedup_window", {"dedup_window": 600}),
             ("min_pause", {"min_pause": 2, "max_pause": 1}),
             ("BEFORE_COMMIT", {"facts": Facts.BEFORE_COMMIT, "transaction": True}),
@@ -282,9 +317,34 @@ class Usage(unittest.TestCase):
             ("cancel_on", {"cancel_on": True}),
         ]:
             with self.subTest(options), self.assertRaisesRegex((TypeError, ValueError), name):
-                retry(**options)
-        retry(60, "unique")
-        retry(None, "unique", dedup_window=math.inf)
+                retry(**USUAL | options)
+        retry(None, "unique")
+
+    def test_there_is_no_default_timeout_or_operation(self):
+        self.assertRaises(TypeError, retry, 30)
+        self.assertRaises(TypeError, retry, operation="read")
+        self.assertRaises(TypeError, derrno.no_response().may_retry)
+        self.assertRaises(ValueError, retry, 30, "write")
+
+    def test_a_resumed_write_stays_in_doubt_if_its_options_are_refused(self):
+        for name, operation, options in [
+            ("resumed", "single_write", {"resumed": True}),
+            ("key_age", "unique", {"resumed": True}),
+            ("key_age", "unique", {"key_age": -1}),
+            ("min_pause", "idempotent", {"resumed": True, "min_pause": "long"}),
+        ]:
+            with self.subTest(options), self.assertRaisesRegex(InDoubt, name):
+                retry(30, operation, **options)
+        self.assertRaises(InDoubt, retry(30, "idempotent", resumed=True)(len), iter([]))
+
+    def test_a_first_success_builds_no_loop_but_refills_the_budget(self):
+        budget, options = derrno.Budget(), {"classify_with": classify, "sleep": lambda _: None}
+        loop = retry(30, "read", budget=budget, **options)
+        self.assertRaises(Failed, loop(script(BUSY)))
+        with mock.patch.object(_retry, "_Run", None):
+            for _ in range(100):
+                loop(script("done"))()
+        self.assertEqual(loop(script(BUSY, "done"))(), "done")
 
     def test_a_transaction_needs_psycopg(self):
         self.assertRaisesRegex(TypeError, "psycopg", derrno.transaction, sqlite3.connect(""))
@@ -292,38 +352,38 @@ class Usage(unittest.TestCase):
     def test_a_loop(self):
         send, seen = script(BUSY, LOST), []
         options = {"classify_with": classify, "sleep": lambda _: None}
-        for attempt in retry(9, verify=script(Found("ours")), **options):
+        for attempt in retry(9, "single_write", verify=script(Found("ours")), **options):
             with attempt:
-                seen.append((attempt.number, attempt.lost, 0 < attempt.remaining <= 9))
+                seen.append((attempt.number, attempt.lost))
                 send()
-        self.assertEqual(seen, [(1, "nothing", True), (2, "nothing", True)])
+        self.assertEqual(seen, [(1, "nothing"), (2, "nothing")])
         self.assertEqual(attempt.result, "ours")
 
     def test_a_body_outside_the_with_block_runs_once(self):
         send = script(None)
         with self.assertRaisesRegex(InDoubt, "with attempt"):
-            for _ in retry():
+            for _ in retry(9, "single_write"):
                 send()
         self.assertEqual(len(send.calls), 1)
 
     def test_leaving_the_loop_after_a_failure_is_reported(self):
         with self.assertLogs("derrno", "ERROR"):
-            for attempt in retry():
+            for attempt in retry(9, "single_write"):
                 with attempt:
                     raise TimeoutError
                 break
 
     def test_a_generator_and_a_hidden_coroutine_are_refused(self):
-        self.assertRaises(TypeError, retry(), lambda: (yield))
+        self.assertRaises(TypeError, retry(9, "single_write"), lambda: (yield))
         self.assertRaises(TypeError, retry(9, "read")(lambda: asyncio.sleep(0)))
 
     def test_an_argument_that_one_attempt_would_use_up_is_refused(self):
         send = script("done")
         rows = type("Result", (), {"fetchone": None})()
         for argument in (n for n in [1]), map(str, [1]), io.BytesIO(b"data"), rows:
-            self.assertRaises(TypeError, retry()(send), argument)
+            self.assertRaises(TypeError, retry(9, "single_write")(send), argument)
         self.assertEqual(send.calls, [])
-        self.assertEqual(retry()(send)([1], b"data", range(1)), "done")
+        self.assertEqual(retry(9, "single_write")(send)([1], b"data", range(1)), "done")
 
     def test_a_failed_rollback_does_not_hide_a_commit_in_doubt(self):
         def attempts(first, translate=False):
@@ -336,7 +396,7 @@ class Usage(unittest.TestCase):
                         raise Failed(BUSY) from error
                     raise Failed(BUSY)
 
-            calls, loop = [], retry(9, classify_with=classify, sleep=lambda seconds: None)
+            calls, loop = [], retry(9, "single_write", classify_with=classify, sleep=lambda _: None)
             with self.assertRaises((InDoubt, Failed)) as caught:
                 loop(transaction)()
             return type(caught.exception), len(calls) > 1
@@ -354,7 +414,7 @@ class Usage(unittest.TestCase):
         path = self.enterContext(tempfile.NamedTemporaryFile()).name
         db, reader = (sqlite3.connect(path, timeout=0) for _ in range(2))
         db.execute("CREATE TABLE t (x)")
-        options = {"transaction": True, "on_retry": lambda attempt: reader.rollback()}
+        options = USUAL | {"transaction": True, "on_retry": lambda attempt: reader.rollback()}
 
         def without_rollback():
             db.execute("INSERT INTO t VALUES (1)")
@@ -371,7 +431,7 @@ class Usage(unittest.TestCase):
         self.assertEqual(db.execute("SELECT count(*) FROM t").fetchone(), (1,))
 
     def test_threads_share_a_loop_with_a_forked_child(self):
-        loop = retry(None, classify_with=classify, max_pause=0)
+        loop = retry(None, "single_write", classify_with=classify, max_pause=0)
 
         def request(n):
             return loop(script(BUSY, n))()

@@ -48,12 +48,13 @@ for name in "kind", "advice", "effect", "severity", "origin", "lost", "doubt":
 lib.derrno_classify.restype = c.c_uint32  # a 64-bit ABI passes the struct like its one member
 UNLISTED = [-(2**31), -9999, -2, -1, 0, 1, 7, 99, 404, 599, 9999, 2**31 - 1]
 OPERATIONS = {  # the values of DERRNO_OP_*
-    0x80: {"operation": "write"},
+    0x80: {"operation": "single_write"},
+    0x10: {"operation": "transaction"},
     0x01: {"operation": "read"},
     0x22: {"operation": "idempotent", "rereads": True},
     0x14: {"operation": "unique", "transaction": True},
     0x48: {"operation": "several_steps", "new_session": True},
-    0xC0: {"operation": "write", "new_session": True},
+    0xC0: {"operation": "single_write", "new_session": True},
 }
 
 

@@ -9,11 +9,13 @@ import sys
 import derrno
 
 sys.path.append(str(pathlib.Path(__file__).parents[4] / "examples"))
+OPTIONS = {"resumed": "age", "timeout": "timeout"}
 
 
 def serve(client):
     """Calls the client's methods, which may be async: `open(address, name, seconds)`, `close()`,
-    `lock()`, and one for each write, which receives the key and any options for `derrno.retry`.
+    `lock()`, and one for each write, which receives the key. A plain write may also receive
+    `timeout`, and a recipe `age`, the seconds since its key was first sent.
     """
 
     async def call(method, *arguments, **options):
@@ -24,7 +26,7 @@ def serve(client):
     async def answer(command, *words):
         try:
             if command == "write":
-                options = {"facts": derrno.Facts.RESENT} if "resent" in words else {}
+                options = {OPTIONS[words[2]]: int(words[3]) / 1000} if words[2:] else {}
                 await call(*words[:2], **options)
                 return "done"
             if command == "open":

@@ -18,12 +18,12 @@ class Fauna:
     def close(self):
         self.client.close()
 
-    @derrno.retry(30)
+    @derrno.retry(30, "single_write")
     def plain(self, key):
         self.client.query(fauna.fql("Order.create({ item: ${item} })", item=key))
 
-    def recipe(self, key, **options):
-        create_order(self.client, key, key, **options)
+    def recipe(self, key, age=None):
+        create_order(self.client, key, key, resumed=age is not None)
 
 
 dialog.serve(Fauna())

@@ -25,15 +25,15 @@ class Fluss:
     async def plain(self, key):
         get_table = derrno.retry(30, "read", classify_with=fluss_tables.classify)(self.get_table)
         writer = (await get_table()).new_append().create_writer()
-        async for attempt in derrno.retry(30):
+        async for attempt in derrno.retry(30, "single_write"):
             with attempt:
                 await asyncio.wait_for(writer.append([key]).wait(), self.seconds)
 
     async def get_table(self):
         return await self.connection.get_table(PLAIN)
 
-    async def recipe(self, key, **options):
-        await fluss_tables.write(self.connection, RECIPE, {"id": key}, **options)
+    async def recipe(self, key, age=None):
+        await fluss_tables.write(self.connection, RECIPE, {"id": key}, resumed=age is not None)
 
 
 dialog.serve(Fluss())
