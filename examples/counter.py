@@ -1,5 +1,5 @@
 """Increments a kazoo counter 40 times while the response to every fifth write is dropped, first
-using kazoo's retry logic and then using derrno's.
+through kazoo itself and then through derrno's wrapper.
 
 The argument is a ZooKeeper address, such as 127.0.0.1:2181. Prints the reported outcomes and the
 stored values.
@@ -9,8 +9,8 @@ import asyncio
 import sys
 import threading
 
-from kazoo.client import KazooClient, KazooState
-from kazoo.exceptions import ConnectionLoss
+import derrno
+from kazoo.client import KazooClient
 
 SET = (5).to_bytes(4, "big")  # the opcode of setData
 
@@ -60,30 +60,22 @@ def count(zk, path):
     """Increments a counter 40 times. Returns the number of successful increments, the number of
     in-doubt increments, and the stored value.
     """
-    connected = threading.Semaphore(0)
-    zk.start()
-    zk.add_listener(lambda state: state == KazooState.CONNECTED and connected.release())
     counter, done, doubt = zk.Counter(path), 0, 0
     for _ in range(40):
         try:
             counter += 1
             done += 1
-        except ConnectionLoss:
+        except derrno.InDoubt:
             doubt += 1
-            assert connected.acquire(timeout=60), "kazoo did not reconnect"
-    value = counter.value
-    zk.stop()
-    return done, doubt, value
+    return done, doubt, counter.value
 
 
 loop = asyncio.new_event_loop()
 threading.Thread(target=loop.run_forever, daemon=True).start()
 hosts = asyncio.run_coroutine_threadsafe(lossy(sys.argv[1]), loop).result()
-zk = KazooClient(hosts)
+client = KazooClient(hosts)
+client.start()
 print("| 40 times `counter += 1` | done | in doubt | the server has |\n| --- | --- | --- | --- |")
-print("| kazoo's own retry | {} | {} | **{}** |".format(*count(zk, "/with-kazoo")))
-
-import kazoo_retry  # replaces kazoo's retry logic from here on
-
-zk = KazooClient(hosts)
-print("| with derrno | {} | {} | **{}** |".format(*count(zk, "/with-derrno")))
+print("| kazoo's own retry | {} | {} | **{}** |".format(*count(client, "/with-kazoo")))
+print("| with derrno | {} | {} | **{}** |".format(*count(derrno.ZooKeeper(client), "/with-derrno")))
+client.stop()

@@ -1,5 +1,5 @@
 # The test tiers and their setup; see README.md in this directory.
-.PHONY: test verify soak setup-test setup-verify compare wheel kazoo fuzz picture
+.PHONY: test verify soak setup-test setup-verify compare wheel fuzz picture
 
 # `make test` runs these test targets and the live scenarios for these systems. `make verify` runs all the others, and
 # reruns the NATS and ZooKeeper scenarios against the current server releases.
@@ -128,19 +128,6 @@ soak: setup-verify ## check verdicts and recipes on real servers under random fa
 	printf '%s\n' $(SOAK_SYSTEMS) | xargs -P $(SOAK_JOBS) -I SYSTEM \
 		sh -c '$(PYTHON)/bin/python tests/suites/soak SYSTEM --record $(SOAK_OPTIONS) || { echo "make soak: failed: SYSTEM" >&2; exit 1; }'; \
 	status=$$?; $(PYTHON)/bin/python tests/suites/soak table && exit $$status
-
-KAZOO_TESTS = retry barrier cache counter election lease lock partitioner party queue watchers client connection
-KAZOO_JARS = zookeeper zookeeper-jute slf4j-api metrics-core snappy-java commons-io netty-buffer netty-codec netty-common \
-	netty-handler netty-resolver netty-transport netty-transport-native-epoll netty-transport-native-unix-common
-kazoo: setup-test ## run kazoo's test suite with kazoo's retry logic and with derrno's (15 minutes, not in CI)
-	python3 -m venv $(BUILD)/kazoo
-	$(BUILD)/kazoo/bin/pip install -q --disable-pip-version-check $$(grep ^kazoo== tests/setup/requirements.txt) pytest==9.2.0 pyjks==20.0.0 pyopenssl==23.2.0
-	$(BUILD)/kazoo/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
-	for retry in kazoo.retry kazoo_retry; do echo "with $$retry:"; \
-		PYTHONPATH=examples JAVA_TOOL_OPTIONS=-Dzookeeper.admin.enableServer=false ZOOKEEPER_VERSION=3.8.0 \
-		ZOOKEEPER_CLASSPATH=$$(printf '$(abspath $(BUILD))/servers/usr/share/java/%s.jar:' $(KAZOO_JARS)) \
-		$(BUILD)/kazoo/bin/python -m pytest -q -p no:cacheprovider -p $$retry --disable-warnings --tb=short \
-		--pyargs $(KAZOO_TESTS:%=kazoo.tests.test_%) || exit 1; done
 
 # Fuzzes each decoder for FUZZ_SECONDS, and the Rust and C retry engines together for FUZZ_STEPS steps (at least 1000 per
 # run).

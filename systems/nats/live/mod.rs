@@ -183,6 +183,11 @@ fn the_key_value_recipes_survive_contention() {
 }
 
 #[test]
+fn the_nats_py_wrappers_report_what_the_server_stored() {
+    run(&mut script_with("nats/wrapper.py", 1));
+}
+
+#[test]
 fn a_full_disk_keeps_acknowledged_messages() {
     let mut script = script_with("nats/full.py", 1);
     assert_output(&mut script, "nats/full.txt");

@@ -1,4 +1,7 @@
-"""Runs the key-value recipes against a competing writer. See servers.py for the arguments."""
+"""Runs the counter recipe and `KeyValue.create` against a competing writer.
+
+See servers.py for the arguments.
+"""
 
 import asyncio
 import contextlib
@@ -32,9 +35,10 @@ async def contended():
     count = json.loads((await derrno.retry(TIMEOUT, "read")(kv.get)("visits")).value)["count"]
     print(f"history | a second increment follows a lost response | the counter is {count}")
 
-    await recipes.create(kv, "owner", b"first")
+    bucket = await derrno.JetStream(nc, TIMEOUT).key_value("values")
+    await bucket.create("owner", b"first")
     with contextlib.suppress(nats.js.errors.KeyWrongLastSequenceError):
-        await recipes.create(kv, "owner", b"second")
+        await bucket.create("owner", b"second")
         raise AssertionError("the key was created twice")
     print("history | create a key that exists | the client's own exception is raised")
     await nc.close()

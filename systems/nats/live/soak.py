@@ -40,9 +40,10 @@ async def with_recipe(urls, recipe, **timeout):
     try:
         js = connection.jetstream(**timeout)
         kv = await js.key_value("soak")
+        wrapper = derrno.JetStream(connection, DUPLICATE_WINDOW / 2)
 
         async def publish(value):
-            await recipes.publish(js, f"soak.{value}", b"", str(value), DUPLICATE_WINDOW)
+            await wrapper.publish(f"soak.{value}")
 
         async def counter(value):
             await recipes.increment(kv, "counter", str(value // VALUES_PER_LANE), value)

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use derrno_tests::block;
-use derrno_tests::workspace::{python, root, scratch};
+use derrno_tests::workspace::{python, root, run, scratch};
 
 use crate::harness::{
     Server, assert_output, assert_text, free_port, program, programs, script, script_with, stdout,
@@ -140,7 +140,13 @@ fn few_everyday_errors_leave_a_write_in_doubt() {
     );
 }
 
-/// Runs the first example in the Python guide. Set `DERRNO_GENERATE=write` to update the output
+#[test]
+fn the_kazoo_wrapper_reports_what_the_server_stored() {
+    let (_server, port) = server("wrapper", "");
+    run(script("zookeeper/wrapper.py").arg(&port));
+}
+
+/// Runs the counter example of the Python guide. Set `DERRNO_GENERATE=write` to update the output
 /// shown in the guide.
 #[test]
 fn the_counter_example_matches_the_python_guide() {

@@ -101,16 +101,17 @@ def libzookeeper(hosts, read_only):
 def recipe(hosts, name):
     # Only `Lock` and `client.retry` use this setting. The recipes' calls are sent once.
     client = KazooClient(hosts, command_retry=KazooRetry(max_tries=-1, max_delay=0.3))
+    zk = derrno.ZooKeeper(client)
 
     def create(value):
-        recipes.create(client, "/soak", value, b"")
+        zk.create_once(f"/soak/{value}")
 
     def claim(value):
         # The lanes compete for the same paths.
-        recipes.claim(client, f"/created/{value % VALUES_PER_LANE}", b"%d" % value)
+        zk.claim(f"/created/{value % VALUES_PER_LANE}", b"%d" % value)
 
     def sequential(value):
-        recipes.create_sequential(client, "/soak", b"", str(value))
+        zk.create_sequential_once("/soak", b"", str(value))
 
     def counter(value):
         recipes.increment(client, "/counter", str(value // VALUES_PER_LANE), value)
@@ -120,8 +121,8 @@ def recipe(hosts, name):
         lock = client.Lock("/lock")
         lock.acquire()
         try:
-            count = int(client.retry(client.get, "/locked")[0] or 0)
-            recipes.set_locked(client, lock, "/locked", b"%d" % (count + 1))
+            count = int(zk.get("/locked")[0] or 0)
+            zk.set_locked(lock, "/locked", b"%d" % (count + 1))
         finally:
             client.retry(lock.release)
 
@@ -173,7 +174,7 @@ class Cluster(Driver):
         self.version = ask(self.ensemble.leader(), b"srvr").split()[2].partition("-")[0]
         with session(self.ensemble.names) as client:
             retry = KazooRetry(max_tries=10)
-            for path in "/soak", "/soak-tokens", "/created", "/counter", "/locked":
+            for path in "/soak", "/created", "/counter", "/locked":
                 retry(client.ensure_path, path)
             retry(client.set, "/counter", b'{"count": 0, "tokens": {}}')
 

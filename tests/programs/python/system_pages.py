@@ -1,6 +1,6 @@
 """Runs the Python code blocks on a page in docs/systems, and compares each block's output with the
 text block that follows it, if any. A block that follows `<!-- examples/FILE -->` must be a verbatim
-part of that file.
+part of that file. The blocks of docs/PYTHON.md that follow `<!-- SYSTEM -->` are run too.
 
 Arguments: the name of the system, and an empty directory for its server. Each page states which
 server or mock its examples use.
@@ -18,17 +18,14 @@ import re
 import subprocess
 import sys
 import threading
-import unittest
 from types import SimpleNamespace
 from unittest.mock import AsyncMock, Mock
 
-import derrno
 from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing
 
 EXAMPLE = re.compile(
     r"^(?:<!-- (examples/\S+) -->\n+)?```python\n(.*?)^```\n(?:\n```text\n(.*?)^```)?", re.M | re.S
 )
-raises = unittest.TestCase().assertRaises
 
 
 def losing(error):
@@ -45,7 +42,10 @@ def losing(error):
             return result
 
         def call(*args, **kwargs):
-            return deliver(original(*args, **kwargs))
+            result = original(*args, **kwargs)
+            if method.endswith("_async"):  # kazoo returns a future
+                result.wait()
+            return deliver(result)
 
         async def call_async(*args, **kwargs):
             return deliver(await original(*args, **kwargs))
@@ -120,16 +120,12 @@ async def nats(directory):
 
     names = {
         "nc": connection,
-        "js": connection.jetstream(timeout=TIMEOUT),
-        "producer": producer.jetstream(timeout=TIMEOUT),
+        "producer": producer,
         "url": f"nats://127.0.0.1:{port}",
         "tls_url": f"tls://127.0.0.1:{tls_port}",
         "lose_response": losing(TimeoutError),
     }
     yield names
-    for message_id in "", " ", "order-1 ", "a\nb":
-        with raises(ValueError):
-            await names["publish"](names["js"], "orders.new", b"", message_id, 120)
     await connection.close()
     await producer.close()
 
@@ -137,29 +133,14 @@ async def nats(directory):
 async def zookeeper(directory):
     from ensemble import Ensemble
     from kazoo.client import KazooClient
-    from kazoo.exceptions import ConnectionLoss, NodeExistsError
+    from kazoo.exceptions import ConnectionLoss
 
     client = KazooClient(
         Ensemble(directory, [free_port() for _ in range(3)]).names, timeout=TIMEOUT
     )
     client.start(TIMEOUT)
-    yield (names := {"zk": client, "lose_response": losing(ConnectionLoss)})
-    for empty in "", "/":
-        raises(ValueError, names["create"], client, "/jobs", empty, b"")
-        raises(ValueError, names["create_sequential"], client, "/jobs", b"", empty)
-
-    def create_and_update(path, data):
-        """A watcher updates the new node, and the response is lost."""
-        del client.create
-        client.set(client.create(path, data), b"updated")
-        raise ConnectionLoss
-
-    client.create = create_and_update
-    names["create"](client, "/jobs", "watched", b"new")
-    client.create = Mock(side_effect=[ConnectionLoss, NodeExistsError])
-    with contextlib.suppress(derrno.InDoubt):
-        names["claim"](client, "/jobs/watched", b"new")
-        raise AssertionError("the creator of a changed node cannot be known")
+    hosts = ",".join(f"{host}:{port}" for host, port in client.hosts)
+    yield {"client": client, "hosts": hosts, "lose_response": losing(ConnectionLoss)}
     client.stop()
 
 
@@ -237,6 +218,8 @@ async def main(system, directory):
         r"^<!-- (examples/\S+) -->\n+```c\n(.*?)^```", page, re.M | re.S
     ):
         assert source in (ROOT / recipe).read_text(), f"not in {recipe}:\n{source}"
+    guide = (ROOT / "docs/PYTHON.md").read_text()
+    examples += [EXAMPLE.match(rest).groups("") for rest in guide.split(f"<!-- {system} -->\n")[1:]]
     async for names in globals()[system](directory):
         for recipe, source, expected in examples:
             assert not recipe or source in (ROOT / recipe).read_text(), (

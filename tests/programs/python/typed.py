@@ -30,12 +30,13 @@ def create(path: str) -> int:
     return len(path)
 
 
-@retry(verify=hit)  # wrong
+@retry(5, "single_write", verify=hit)  # wrong
 def make(path: str) -> int:
     return len(path)
 
 
-retry("read")  # wrong
+retry("read", "read")  # wrong
+retry(5)  # wrong
 
 
 @retry(5, "read", facts=derrno.Facts.SENT_ONCE, on_retry=lambda attempt: attempt.number)
@@ -44,10 +45,10 @@ async def read(path: str) -> bytes:
 
 
 async def use() -> bytes:
-    async for attempt in retry(timeout=None, retry_after=lambda error: 1.0):
+    async for attempt in retry(None, "read", retry_after=lambda error: 1.0):
         with attempt:
-            left: float | None = attempt.remaining
-    for attempt in retry(reconnect=lambda attempt: attempt.lost_leader or attempt.lost.upper()):
+            failure: Exception | None = attempt.error
+    for attempt in retry(5, "read", reconnect=lambda each: each.lost_leader or each.lost.upper()):
         with attempt as same:
             count: int = same.number
     create(5)  # wrong
@@ -60,9 +61,21 @@ try:
     create("x")
 except InDoubt as error:
     doubt: derrno.Doubt = error.doubt
-    why: str = error.reason
+    why: str = error.stop_reason
 except sqlite3.Error as error:
     pass
+derrno.Zookeeper  # wrong
+
+
+async def wrappers(js: derrno.JetStream, zk: derrno.ZooKeeper) -> int:
+    names: list[str] = zk.get_children(zk.create("/a", makepath=True))
+    zk.create_once("/a", "text")  # wrong
+    zk.reconfig  # wrong
+    await js.publish("a", "text")  # wrong
+    ack = await js.publish("a", resume=derrno.Resume("id", 0))
+    return ack.seq + await (await js.key_value("b")).create("key", b"me")
+
+
 for decoded in wire.zookeeper("reply", b""), wire.fauna(503, b"{}"):
     if decoded.status is not None:
         decoded.status.name.upper()

@@ -13,9 +13,10 @@ fn program(name: &str) -> Command {
     command
 }
 
-/// Returns the Python code blocks in a Markdown page.
+/// Returns the Python code blocks in a Markdown page. Those that need a server follow a comment with
+/// its name, and are left to system_pages.py.
 fn blocks(page: &str) -> Vec<&str> {
-    page.split("```python\n")
+    page.split("\n\n```python\n")
         .skip(1)
         .filter_map(|rest| Some(rest.split_once("```")?.0))
         .collect()
@@ -40,6 +41,25 @@ fn custom_codes_are_loaded_from_a_csv_file() {
     assert_eq!(
         stdout(program("custom.py").arg(file)),
         "pump:2 NO_ANSWER is known\n"
+    );
+}
+
+#[test]
+fn the_shared_cases_pass() {
+    run(&mut program("cases.py"));
+}
+
+/// These modules are slow to import, or are missing from some builds of Python.
+#[test]
+fn the_package_imports_no_optional_module() {
+    let names = "{'asyncio', 'inspect', 'kazoo', 'logging', 'nats', 'socket', 'sqlite3', 'ssl'}";
+    let script = format!(
+        "import sys; before = set(sys.modules); from derrno import *; from_error(OSError(5, 'm'))\n\
+         print({names} & set(sys.modules) - before)"
+    );
+    assert_eq!(
+        stdout(Command::new(python()).args(["-c", &script])),
+        "set()\n"
     );
 }
 
@@ -71,11 +91,11 @@ fn mypy_reports_exactly_the_expected_errors() {
         "{}",
         String::from_utf8_lossy(&package.stdout)
     );
-    // Compare the stub with the extension module. `_words` is excluded because mypy mistakes it for
-    // a stub.
+    // Compare the stub with the extension module. mypy mistakes the other modules for stubs, so those
+    // with type aliases or cached functions are excluded.
     std::fs::write(
         home.join("allowlist"),
-        "derrno\\._words\\..*\nderrno\\._native\\.__all__\n",
+        "derrno\\._(clients|from_error|values|words)\\..*\nderrno\\._native\\.__all__\n",
     )
     .expect("the file can be written");
     let mut stubtest = Command::new(python());

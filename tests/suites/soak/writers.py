@@ -146,7 +146,7 @@ def observe_retries():
     original = derrno.retry.__init__
 
     def observed(self, *arguments, **options):
-        options.setdefault("on_retry", lambda attempt: RECORD_ERROR.get()(attempt.status))
+        options["on_retry"] = lambda attempt: RECORD_ERROR.get()(attempt.status)
         original(self, *arguments, **options)
 
     derrno.retry.__init__ = observed

@@ -3,40 +3,46 @@
 import derrno
 from dialog import serve
 from kazoo.client import KazooClient
-from recipes import zookeeper as recipes
 
 DEADLINE = 60  # seconds
 
 
 class Client:
     def open(self, address, name, timeout):
-        self.root, self.zk = f"/{name}", KazooClient(address, timeout=timeout)
-        self.zk.start()
+        self.root, self.client = f"/{name}", KazooClient(address, timeout=timeout)
+        self.client.start()
+        self.zk = derrno.ZooKeeper(self.client, DEADLINE, attempt_timeout=timeout)
 
     def close(self):
-        self.zk.stop()
-        self.zk.close()
+        self.client.stop()
+        self.client.close()
 
     def lock(self):
-        self.held = self.zk.Lock(f"{self.root}/lock")
+        self.held = self.client.Lock(f"{self.root}/lock")
         self.held.acquire()
 
-    @derrno.retry(DEADLINE, new_session=True)
+    @derrno.retry(DEADLINE, "single_write", new_session=True)
     def plain(self, key):
+        self.client.create(f"{self.root}/{key}-", sequence=True)
+
+    def wrapped(self, key):
         self.zk.create(f"{self.root}/{key}-", sequence=True)
 
-    def recipe(self, key, **options):
-        recipes.create(self.zk, self.root, key, key.encode(), DEADLINE, **options)
+    def multi(self, key):
+        with self.zk.transaction() as transaction:
+            transaction.create(f"{self.root}/{key}-", sequence=True)
 
-    def sequential(self, key, **options):
-        recipes.create_sequential(self.zk, self.root, b"", key, DEADLINE, **options)
+    def recipe(self, key, age=None):
+        self.zk.create_once(f"{self.root}/{key}", key.encode(), resumed=age is not None)
 
-    def claim(self, key, **options):
-        recipes.claim(self.zk, f"{self.root}/{key}", key.encode(), DEADLINE, **options)
+    def sequential(self, key, age=None):
+        self.zk.create_sequential_once(self.root, b"", key, resumed=age is not None)
 
-    def locked(self, key, **options):
-        path = f"{self.root}/data"
-        recipes.set_locked(self.zk, self.held, path, key.encode(), DEADLINE, **options)
+    def claim(self, key, age=None):
+        self.zk.claim(f"{self.root}/{key}", key.encode(), resumed=age is not None)
+
+    def locked(self, key):
+        self.zk.set_locked(self.held, f"{self.root}/data", key.encode())
 
 
 serve(Client())

@@ -18,13 +18,14 @@ CLIENTS = [
         "nats-py",
         "nats",
         "nats_client",
-        writes={"plain": PLAIN, "recipe": RECIPE, "create": RECIPE},
+        writes={"plain": PLAIN, "put": PLAIN, "recipe": RECIPE, "create": RECIPE},
     ),
     client(
         "kazoo",
         "zookeeper",
         "kazoo_client",
-        writes=dict(plain=PLAIN, recipe=RECIPE, sequential=RECIPE, claim=RECIPE, locked=LOCKED),
+        writes=dict(plain=PLAIN, wrapped=PLAIN, multi=PLAIN)
+        | dict(recipe=RECIPE, sequential=RECIPE, claim=RECIPE, locked=LOCKED),
     ),
     client(
         "psycopg",

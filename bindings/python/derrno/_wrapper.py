@@ -1,0 +1,77 @@
+"""What the wrappers of all clients have in common."""
+
+from __future__ import annotations
+
+import math
+import os
+import re
+import time
+from collections.abc import Callable
+from typing import Any
+
+from ._facts import Facts
+from ._retry import Attempt, InDoubt, Resume, check_seconds, retry
+from ._words import Operation
+
+DEFAULT_TIMEOUT = 30  # seconds
+_ID_BYTES = 16
+_is_safe_id = re.compile("[!-~]+").fullmatch  # a server could ignore or change any other ID
+
+
+class Loops:
+    """Makes the retry loops of one client."""
+
+    def __init__(
+        self,
+        timeout: float | None,
+        facts: Facts,
+        on_retry: Callable[[Attempt], Any] | None,
+        is_closed: Callable[[], bool],
+        new_session: bool,
+    ) -> None:
+        check_seconds(timeout=timeout)
+        self.timeout = math.inf if timeout is None else timeout
+        self._is_closed = is_closed
+        self._options = dict(
+            timeout=timeout, facts=facts, on_retry=on_retry, new_session=new_session
+        )
+        self.read, self.single_write = self.make("read"), self.make("single_write")
+        self.idempotent = self.make("idempotent")
+
+    def make(self, operation: Operation, **options: Any) -> retry:
+        loop = retry(operation=operation, **{**self._options, **options})
+        loop._is_closed = self._is_closed
+        return loop
+
+
+def check_wait(name: str, seconds: float) -> None:
+    if not isinstance(seconds, (int, float)) or not 0 < seconds < math.inf:
+        raise ValueError(f"{name} must be a positive and finite number of seconds, not {seconds!r}")
+
+
+def checked_id(id: str | None) -> str:
+    """Returns a valid ID, which is random if none is given."""
+    if id is None:
+        return os.urandom(_ID_BYTES).hex()
+    if not isinstance(id, str):
+        raise TypeError(f"the ID must be a str, not {type(id).__name__}")
+    if not _is_safe_id(id):
+        raise ValueError(f"the ID must be visible ASCII characters without spaces, not {id!r}")
+    return id
+
+
+def check_bytes(data: object) -> None:
+    if not isinstance(data, bytes):
+        raise TypeError(f"the data must be bytes, not {type(data).__name__}")
+
+
+def check_identifies(data: bytes) -> None:
+    check_bytes(data)
+    if not data:
+        raise ValueError("the data is empty, but must identify the caller")
+
+
+def resumable(doubt: InDoubt, id: str) -> InDoubt:
+    # The time is read before the age, so that a delay between the two makes the key older.
+    doubt.resume = Resume(id, time.time() - doubt._run.key_age())
+    return doubt

@@ -1,0 +1,151 @@
+"""Tests what the fault matrix does not of `derrno.ZooKeeper`. Argument: the port of a server."""
+
+import contextlib
+import itertools
+import logging
+import sys
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+import derrno
+from derrno import InDoubt
+from kazoo import exceptions
+from kazoo.client import KazooClient
+from kazoo.retry import KazooRetry
+from kazoo.security import READ_ACL_UNSAFE
+from process import TIMEOUT, until
+from relay import REQUESTS, Relay
+
+PORT = int(sys.argv.pop())
+MAX_BUFFER = 0xFFFFF
+NAMES = itertools.count()
+logging.disable()
+
+
+def connect(port):
+    retry = KazooRetry(max_tries=-1, max_delay=0.2)
+    client = KazooClient(f"127.0.0.1:{port}", TIMEOUT, connection_retry=retry)
+    client.start(TIMEOUT)
+    return client
+
+
+relay = Relay(PORT, "zookeeper")
+client, observer = connect(relay.port), connect(PORT)
+
+
+def wrapper(**options):
+    return derrno.ZooKeeper(client, **{"timeout": TIMEOUT, "attempt_timeout": TIMEOUT} | options)
+
+
+class Wrapper(unittest.TestCase):
+    def setUp(self):
+        self.zk, self.path = wrapper(), f"/test{next(NAMES)}"
+        self.zk.sync("/")  # waits for the connection
+
+    @contextlib.contextmanager
+    def losing_response(self, marker):
+        relay.lose_once("response", marker)
+        yield
+        self.assertEqual(relay.remaining, 0)
+
+    def test_the_size_limit_is_the_servers(self):
+        lock = client.Lock(f"{self.path}-lock")
+        lock.acquire()
+        observer.create(self.path)
+        for write in (
+            lambda zk, data: zk.create_once(f"{self.path}/é{next(NAMES):04}", data),
+            lambda zk, data: zk.set(self.path, data),
+            lambda zk, data: zk.set_locked(lock, self.path, data),
+        ):
+            with self.assertRaisesRegex(ValueError, r"has \d+ bytes") as caught:
+                write(self.zk, bytes(MAX_BUFFER))
+            largest = 2 * MAX_BUFFER - int(str(caught.exception).split()[3])
+            self.assertRaises(ValueError, write, self.zk, bytes(largest + 1))
+            write(self.zk, bytes(largest))
+            unlimited = wrapper(timeout=0, max_request_size=2 * MAX_BUFFER)
+            self.assertRaises(InDoubt, write, unlimited, bytes(largest + 1))
+
+    def test_a_changed_node_hides_its_creator(self):
+        zk = wrapper(on_retry=lambda attempt: observer.set(self.path, b"changed"))
+        with self.losing_response(b"ours"):
+            self.assertRaises(InDoubt, zk.create_once, self.path, b"ours")
+        self.assertRaises(exceptions.NodeExistsError, self.zk.create_once, self.path, b"ours")
+
+    def test_an_ephemeral_claim_belongs_to_its_session(self):
+        with self.losing_response(b"ours"):
+            self.assertEqual(self.zk.claim(self.path, b"ours", ephemeral=True), self.path)
+        self.assertEqual(observer.exists(self.path).ephemeralOwner, client.client_id[0])
+        for zk, ephemeral in (derrno.ZooKeeper(observer), True), (self.zk, False):
+            self.assertRaises(exceptions.NodeExistsError, zk.claim, self.path, b"ours", ephemeral)
+
+    def test_a_consumed_job_is_not_created_again(self):
+        self.assertRaises(exceptions.NoNodeError, self.zk.create_sequential_once, self.path)
+        observer.create(self.path)
+        with self.losing_response(b"job"):
+            job = self.zk.create_sequential_once(self.path, b"job", "a")
+        observer.delete(job)
+        self.assertIsNone(self.zk.create_sequential_once(self.path, b"job", "a", resumed=True))
+        with self.losing_response(b"job"), self.assertRaises(InDoubt) as caught:
+            wrapper(timeout=0).create_sequential_once(self.path, b"job")
+        id = caught.exception.resume.id
+        job = self.zk.create_sequential_once(self.path, b"job", id, resumed=True)
+        self.assertEqual([f"{self.path}/{n}" for n in observer.get_children(self.path)], [job])
+
+    def test_makepath_outlasts_a_lost_response_to_a_parent(self):
+        with self.losing_response(b"/a/b\0\0\0\0\0\0\0\1"):  # no data, and an ACL
+            created = self.zk.create(f"{self.path}/a/b/", b"job", sequence=True, makepath=True)
+        self.assertEqual(observer.get(created)[0], b"job")
+        self.assertIs(self.zk.ensure_path(f"{self.path}/a"), True)
+
+    def test_a_recursive_delete_that_stops_midway_is_in_doubt(self):
+        observer.create(f"{self.path}/kept/child/leaf", makepath=True)
+        self.zk.set_acls(f"{self.path}/kept", READ_ACL_UNSAFE)
+        self.assertEqual(self.zk.get_acls(f"{self.path}/kept")[0], READ_ACL_UNSAFE)
+        self.assertRaises(InDoubt, self.zk.delete, self.path, recursive=True)
+        self.assertRaises(exceptions.NoAuthError, self.zk.delete, self.path, recursive=True)
+        observer.create(f"{self.path}/gone/leaf", makepath=True)
+        with self.losing_response(b"/leaf\xff\xff\xff\xff"):  # any version
+            self.zk.delete(f"{self.path}/gone", recursive=True)
+        self.assertEqual(observer.get_children(self.path), ["kept"])
+
+    def test_a_transaction_raises_its_error(self):
+        with self.assertRaises(exceptions.BadVersionError), self.zk.transaction() as transaction:
+            transaction.create(self.path)
+            transaction.check("/", 7)
+            transaction.delete(self.path)
+        self.assertIsNone(self.zk.exists(self.path))
+
+    def test_a_late_mistake_of_kazoo_is_not_in_doubt(self):
+        self.assertRaises(ValueError, self.zk.create, "/a/../b")
+        self.assertRaises(TypeError, self.zk.set, "/a", "text")
+        self.assertRaises(TypeError, self.zk.create, "/a", acl="all")
+        self.assertRaises(ValueError, self.zk.delete, "/a", 2**31)
+
+    def test_an_attempt_is_bounded(self):
+        zk = wrapper(timeout=0.2, attempt_timeout=0.1)
+        with relay.delaying():
+            self.assertRaises(InDoubt, zk.create, self.path)
+        relay.inject("close", REQUESTS, b"never sent")
+        with relay.rejecting():
+            until("kazoo notices", lambda: not client.connected)
+            self.assertRaises(exceptions.ConnectionLoss, zk.set, self.path, b"never sent")
+        self.zk.sync("/")
+        self.assertEqual(relay.remaining, 1)
+
+    def test_a_stopped_client_fails_at_once(self):
+        with self.assertRaises(exceptions.ConnectionClosedError) as caught:
+            derrno.ZooKeeper(KazooClient()).create_once(self.path)
+        self.assertEqual(derrno.attempts(caught.exception), 1)
+
+    def test_a_counter_repeats_conflicts(self):
+        def count(_):
+            counter = self.zk.Counter(self.path)
+            for _ in range(10):
+                counter += 1
+
+        with ThreadPoolExecutor(4) as pool:
+            list(pool.map(count, range(4)))
+        self.assertEqual(self.zk.get(self.path)[0], b"40")
+
+
+unittest.main(verbosity=0)
