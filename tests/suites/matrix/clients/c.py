@@ -31,7 +31,7 @@ CLIENTS = [
         [f"examples/dqlite/{name}.c" for name in ("client", "insert", "without_key")],
         system="dqlite",
         version="protocol 1",
-        writes={"plain": PLAIN, "recipe": RECIPE, "transaction": RECIPE},
+        writes={"plain": PLAIN, "returning": PLAIN, "recipe": RECIPE, "transaction": RECIPE},
         transactions=("transaction",),
         note="The demo's client stands in for libdqlite's, which is not installed.",
     ),
