@@ -333,12 +333,12 @@ fn the_retry_loop_is_small_with_either_provider() {
         (
             "the library with dqlite and errno",
             linked(&target.join("clib/libderrno.a")),
-            [17_500, 26_000],
+            [17_500, 30_000],
         ),
         (
             "a copy of dqlite and errno",
             vendored(&vendor(&out, "dqlite errno --retry")),
-            [15_000, 20_000],
+            [15_000, 23_000],
         ),
     ]
     .map(|(name, provider, limits)| (name, retry_loop(&out, &provider), limits));

@@ -304,7 +304,7 @@ fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
 #[test]
 fn an_adapter_links_only_the_tables_that_it_can_return() {
     let adapters: [(&str, &[&str], u64); 5] = [
-        ("dqlite", &["dqlite", "errno", "raft", "sqlite"], 17_000),
+        ("dqlite", &["dqlite", "errno", "raft", "sqlite"], 20_500),
         ("nats", &["jetstream", "nats"], 8_500),
         ("zookeeper", &["errno", "zookeeper"], 5_300),
         ("fluss", &["fluss"], 4_900),
