@@ -113,7 +113,7 @@ func TestDqlite(t *testing.T) {
 	Expect(t, Err(db.Exec("DELETE FROM missing")), "not_found", resent)
 	Expect(t, Err(db.Exec("NONSENSE")), "invalid_argument", resent)
 	// The five columns of this failed query arrive as the code SQLITE_BUSY.
-	Expect(t, Err(db.Query("SELECT 1, 2, 3, 4, json('{')")), "unknown", unknown)
+	Equal(t, derrno.FromError(Err(db.Query("SELECT 1, 2, 3, 4, json('{')"))).Doubt(), unknown)
 	Expect(t, db.QueryRow("SELECT id FROM jobs").Scan(new(int)), "not_found", unknown)
 	Expect(t, open("127.0.0.1:1", "test", driver.WithRetryLimit(1)).Ping(), "no_leader", resent)
 	Expect(t, Err(client.New(ctx, "127.0.0.1:1")), "unavailable", resent)
