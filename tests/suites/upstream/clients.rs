@@ -120,35 +120,6 @@ pub(crate) fn python_client<const N: usize>(
     domains.map(|domain| Compared::new(domain, upstream, &version, &facts))
 }
 
-/// Runs a Python program that prints `number name` lines.
-pub(crate) fn printed(domain: Domain, program: &str) -> Vec<Fact> {
-    let lines = stdout(Command::new(python()).args(["-c", program]));
-    let facts = lines.lines().filter_map(|line| {
-        let (number, name) = line.split_once(' ')?;
-        Some(Fact::name(domain, number.parse().ok()?, name))
-    });
-    facts.collect()
-}
-
-/// Compares a domain with a Python enum.
-pub(crate) fn python_enum(
-    domain: Domain,
-    upstream: &'static str,
-    package: &str,
-    path: &str,
-) -> Compared {
-    let (module, class) = path.rsplit_once('.').expect("a path");
-    let program = format!(
-        "from {module} import {class} as all\nfor code in all: print(int(code), code.name)"
-    );
-    Compared::new(
-        domain,
-        upstream,
-        &python_version(package),
-        &printed(domain, &program),
-    )
-}
-
 /// Returns the installed version of a PyPI package.
 pub(crate) fn python_version(package: &str) -> String {
     let script =

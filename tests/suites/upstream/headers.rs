@@ -202,12 +202,3 @@ pub(crate) fn members_of(
         &facts.collect::<Vec<_>>(),
     )
 }
-
-/// Parses a decimal or hexadecimal number with an optional `u` suffix.
-pub(crate) fn parsed(number: &str) -> Option<i64> {
-    let number = number.trim_end_matches('u');
-    match number.strip_prefix("0x") {
-        Some(hex) => i64::from_str_radix(hex, 16).ok(),
-        None => number.parse().ok(),
-    }
-}
