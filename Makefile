@@ -63,7 +63,7 @@ bench-c: ## time lookups from C (`cargo bench` covers Rust)
 JMH_PATH = '$(BUILD)/jmh:$(JARS)/jmh/*:$(JARS)/zookeeper/*'
 bench-java: $(JARS)/done ## time lookups from Java with JMH, which takes JMH_OPTIONS
 	rm -rf $(BUILD)/jmh
-	javac -cp $(JMH_PATH) -processorpath "$$(printf %s: $(JARS)/jmh/*)" -d $(BUILD)/jmh bindings/java/src/main/java/derrno/*.java benches/Lookup.java
+	javac -cp $(JMH_PATH) -processorpath "$$(printf %s: $(JARS)/jmh/*)" -sourcepath bindings/java/src/main/java -implicit:class -d $(BUILD)/jmh benches/Lookup.java
 	java -cp $(JMH_PATH) -Djmh.ignoreLock=true org.openjdk.jmh.Main -foe true $(JMH_OPTIONS)
 
 bench-retry: setup-verify ## time the retry loop on real servers (5 minutes, not in CI); rewrites benches/RETRY.md

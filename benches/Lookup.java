@@ -63,5 +63,5 @@ public class Lookup {
     public Kind numberBySwitch() { return byHand(CODES[next()]); }
 
     @Benchmark
-    public Kind exceptionByDerrno() { return Derrno.classify(errors[next()]).kind(); }
+    public Kind exceptionByDerrno() { return Derrno.fromError(errors[next()]).kind(); }
 }

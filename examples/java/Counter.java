@@ -3,34 +3,20 @@ import static derrno.Fact.*;
 import derrno.*;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.curator.framework.*;
-import org.apache.curator.retry.RetryNTimes;
-import org.apache.zookeeper.KeeperException;
+import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.data.Stat;
 
-public class Counter {
-    public static void main(String[] args) throws Exception {
-        // This policy turns Curator's hidden resends off, which makes SENT_ONCE true.
-        try (var curator = CuratorFrameworkFactory.newClient(args[0], new RetryNTimes(0, 0))) {
-            curator.start();
-            try {
-                curator.create().forPath("/visits", "0".getBytes());
-            } catch (KeeperException error) {
-                Status status = Derrno.classify(error, SENT_ONCE);
-                System.out.println(status + ": " + status.kind() + ", " + status.effect());
-            }
-            try {
-                System.out.println("visit " + increment(curator, "/visits"));
-            } catch (InDoubtException error) {
-                System.out.println("this visit may have been counted: " + error.getCause());
-            }
-        }
+/** Writes in the retry loop. The client must have the policy {@link RetryingCurator#policy}. */
+class Counter {
+    static void reset(CuratorFramework curator, String path, int version) throws Exception {
+        Retry.of(Duration.ofSeconds(30), Operation.SINGLE_WRITE.newSession()).withFacts(SENT_ONCE)
+                .run(() -> curator.setData().withVersion(version).forPath(path, "0".getBytes()));
     }
 
     static long increment(CuratorFramework curator, String path) throws Exception {
         var sent = new AtomicBoolean(); // an attempt that fails before its write is not in doubt
-        Retry retry = Retry.of(Duration.ofSeconds(30), Operation.WRITE.rereads().newSession())
-                .withClassifier(e -> Derrno.classify(e, sent.get() ? SENT_ONCE : NOT_SENT));
+        var retry = Retry.of(Duration.ofSeconds(30), Operation.SINGLE_WRITE.rereads().newSession())
+                .withClassifier(e -> Derrno.fromError(e, sent.get() ? SENT_ONCE : NOT_SENT));
         return retry.call(() -> {
             sent.set(false);
             Stat stat = new Stat();

@@ -5,7 +5,8 @@ import io.github.resilience4j.retry.RetryConfig;
 /** derrno as the predicate of other retry libraries. */
 class Libraries {
     static final RetryPolicy<Object> FAILSAFE = RetryPolicy.builder()
-            .handleIf(error -> Derrno.mayRetry(error, Operation.WRITE, Fact.SENT_ONCE)).build();
+            .handleIf(error -> Derrno.mayRetry(error, Operation.SINGLE_WRITE, Fact.SENT_ONCE))
+            .build();
     static final RetryConfig RESILIENCE4J = RetryConfig.custom()
             .retryOnException(error -> Derrno.mayRetry(error, Operation.READ)).build();
 

@@ -5,7 +5,7 @@ JARS = $(BUILD)/jars
 JAR_SETS = curator fluss-server fluss-client fluss-latest jmh kafka nats zookeeper
 GO = $(BUILD)/go
 
-setup-servers: $(JARS)/done $(JARS)/plugins.done $(GO)/done
+setup-servers: $(JARS)/done $(JARS)/plugins.done $(BUILD)/java-11/done $(GO)/done
 
 # After changing pom.xml, run this target with DERRNO_GENERATE=write to record the new checksums.
 $(JARS)/done: tests/setup/java/pom.xml tests/setup/java/jars.sha256
@@ -21,7 +21,15 @@ $(JARS)/done: tests/setup/java/pom.xml tests/setup/java/jars.sha256
 # Only a build downloads all that Maven needs. The test then builds the library offline.
 $(JARS)/plugins.done: bindings/java/pom.xml | $(JARS)/done
 	rm -rf $(JARS)/library && cp -rL bindings/java $(JARS)/library
-	mvn -q -B -f $(JARS)/library -Dmaven.repo.local=$(abspath $(JARS))/.repository -Dmaven.test.failure.ignore verify
+	mvn -q -B -f $(JARS)/library -Dmaven.repo.local=$(abspath $(JARS))/.repository -Dtest=DerrnoTest -Dmaven.test.failure.ignore verify
+	touch $@
+
+# The oldest Java that the library supports, which Debian lacks. Its dependencies are only for graphics.
+$(BUILD)/java-11/done:
+	@command -v micromamba > /dev/null || \
+		{ echo "Java 11 comes from conda-forge: install micromamba (see mamba.readthedocs.io) and put it on the PATH" >&2; exit 1; }
+	rm -rf $(@D)
+	micromamba create -y -q -p $(abspath $(@D)) -c conda-forge --no-deps openjdk==11.0.30
 	touch $@
 
 $(GO)/done: $(wildcard tests/setup/go/go.* tests/setup/go/*/*.go)

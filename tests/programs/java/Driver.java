@@ -9,8 +9,25 @@ import java.util.Scanner;
  */
 abstract class Driver {
     static final Duration PATIENCE = Duration.ofSeconds(60);
-    static final Retry PLAIN = Retry.of(PATIENCE, Operation.WRITE.newSession());
     static final Retry READ = Retry.of(PATIENCE, Operation.READ.newSession());
+
+    /** The options of a write. {@code keyAge} is null unless it is resumed. */
+    record How(Duration timeout, Duration keyAge) {
+        static How parse(String[] words) {
+            String option = words.length > 3 ? words[3] : "";
+            Duration value = option.isEmpty() ? null : Duration.ofMillis(Long.parseLong(words[4]));
+            return switch (option) {
+                case "" -> new How(PATIENCE, null);
+                case "timeout" -> new How(value, null);
+                case "resumed" -> new How(PATIENCE, value);
+                default -> throw new AssertionError("unknown option: " + option);
+            };
+        }
+
+        boolean isResumed() { return keyAge != null; }
+
+        Retry plain() { return Retry.of(timeout, Operation.SINGLE_WRITE.newSession()); }
+    }
 
     /** Closed in the background, because a client that is cut off can wait for a long time. */
     AutoCloseable client;
@@ -18,7 +35,7 @@ abstract class Driver {
 
     abstract void open(String address, String name, int timeoutMs) throws Exception;
 
-    abstract void write(String write, String key, Fact... facts) throws Exception;
+    abstract void write(String write, String key, How how) throws Exception;
 
     abstract void everyday(String address, String nowhere) throws Exception;
 
@@ -46,8 +63,7 @@ abstract class Driver {
     private String answer(String[] words) {
         try {
             if (words[0].equals("write")) {
-                write(words[1], words[2], words.length > 3 ? new Fact[] {Fact.RESENT}
-                        : new Fact[0]);
+                write(words[1], words[2], How.parse(words));
                 return "done";
             } else if (words[0].equals("lock")) {
                 lock();
@@ -87,10 +103,18 @@ abstract class Driver {
 
     private void expect(String code, boolean isInDoubt, Retry.Action<Exception> call) {
         Exception error = Objects.requireNonNullElse(thrown(call), new Exception("no error"));
-        Status status = Derrno.classify(error, Fact.SENT_ONCE, Fact.UNREPLICATED);
+        Status status = Derrno.fromError(error, Fact.SENT_ONCE, Fact.UNREPLICATED);
         if (!same(code + " " + isInDoubt, status.name() + " " + status.isInDoubt())) {
             error.printStackTrace();
         }
+    }
+
+    final <E extends Exception> E throwsA(Class<E> type, Retry.Action<Exception> call) {
+        Exception error = thrown(call);
+        if (!type.isInstance(error)) {
+            throw new AssertionError("expected " + type.getName() + ", found " + error, error);
+        }
+        return type.cast(error);
     }
 
     final boolean same(Object expected, Object found) {

@@ -29,12 +29,13 @@ class FlussDriver extends Driver {
         keyed = connection.getTable(TablePath.of("fluss", "recipe")).newUpsert().createWriter();
     }
 
-    void write(String write, String key, Fact... facts) throws Exception {
+    void write(String write, String key, How how) throws Exception {
         var row = GenericRow.of(BinaryString.fromString(key));
         if (write.equals("recipe")) {
-            FlussWrites.insert(keyed, row, facts);
+            Retry retry = how.isResumed() ? FlussWrites.INSERT.resumed() : FlussWrites.INSERT;
+            FlussWrites.insert(retry, keyed, row);
         } else {
-            PLAIN.run(() -> log.append(row).get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            how.plain().run(() -> log.append(row).get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         }
     }
 
@@ -70,10 +71,11 @@ class FlussDriver extends Driver {
         same(false, admin.tableExists(none).get());
 
         TablePath claimed = TablePath.of("everyday", "claimed");
-        FlussWrites.createTable(admin, claimed, builder, "first");
-        FlussWrites.createTable(admin, claimed, builder, "first", Fact.RESENT);
+        Retry create = FlussWrites.CREATE;
+        FlussWrites.createTable(create, admin, claimed, builder, "first");
+        FlussWrites.createTable(create.resumed(), admin, claimed, builder, "first");
         rejected("TABLE_ALREADY_EXIST",
-                () -> FlussWrites.createTable(admin, claimed, builder, "2"));
+                () -> FlussWrites.createTable(create, admin, claimed, builder, "2"));
 
         var table = connection.getTable(path);
         var writer = table.newAppend().createWriter();

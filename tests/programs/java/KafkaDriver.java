@@ -27,7 +27,7 @@ class KafkaDriver extends Driver {
     }
 
     /** The writes differ only in whether the delivery timeout ends before the fault does. */
-    void write(String write, String key, Fact... facts) throws Exception {
+    void write(String write, String key, How how) throws Exception {
         if (client == null) {
             int deliveryMs = timeoutMs + (write.equals("plain") ? 100 : (int) PATIENCE.toMillis());
             client = producer = producer(address,
@@ -56,7 +56,7 @@ class KafkaDriver extends Driver {
         producer = producer(address, Map.of());
         send(producer, topic, 1);
         rejected("MESSAGE_TOO_LARGE", () -> send(producer, topic, 9000));
-        same(false, Derrno.classify(thrown(() -> send(producer, topic, 2 << 20))).isInDoubt());
+        same(false, Derrno.fromError(thrown(() -> send(producer, topic, 2 << 20))).isInDoubt());
         rejected("INVALID_TOPIC_EXCEPTION", () -> send(producer, "a b", 1));
         for (String to : List.of(address, nowhere)) {
             try (var hasty = producer(to, Map.of("max.block.ms", 100))) {

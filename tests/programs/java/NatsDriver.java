@@ -1,16 +1,17 @@
 import derrno.*;
 import io.nats.client.*;
 import io.nats.client.api.*;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 class NatsDriver extends Driver {
-    private static final Duration WINDOW = Duration.ofMinutes(2);
-
     private Connection connection;
     private JetStream js;
-    private KeyValue bucket;
-    private String address;
+    private RetryingJetStream calls;
+    private RetryingKeyValue keys;
     private String name;
     private int timeoutMs;
 
@@ -23,36 +24,95 @@ class NatsDriver extends Driver {
                 .requestCleanupInterval(PATIENCE); // also the timeout of publishAsync
     }
 
-    void open(String address, String name, int timeoutMs) {
-        this.address = address;
+    void open(String address, String name, int timeoutMs) throws Exception {
         this.name = name;
         this.timeoutMs = timeoutMs;
-    }
-
-    /** Connects at the first write, because only the recipe changes the default buffer. */
-    private void connect(String write) throws Exception {
         var options = options(address).connectionTimeout(timeoutMs); // also that of a request
-        if (write.equals("recipe")) {
-            options.reconnectBufferSize(0);
-        }
         client = connection = Nats.connect(options.build());
         js = connection.jetStream();
-        bucket = connection.keyValue(name);
+        calls = RetryingJetStream.of(connection);
+        keys = calls.keyValue(name);
     }
 
-    void write(String write, String key, Fact... facts) throws Exception {
-        if (client == null) {
-            connect(write);
-        }
+    void write(String write, String key, How how) throws Exception {
         String subject = name + "." + key;
         byte[] data = key.getBytes();
         switch (write) {
-            case "recipe" -> NatsWrites.publish(connection, subject, data, key, WINDOW, facts);
-            case "create" -> NatsWrites.create(bucket, key, data, facts);
-            case "async" -> PLAIN.run(
+            case "recipe" -> {
+                if (how.isResumed()) {
+                    Instant firstSent = Instant.now().minus(how.keyAge());
+                    calls.publish(subject, data, new Resume(key, firstSent));
+                } else {
+                    calls.publish(subject, data, key);
+                }
+            }
+            case "create" -> (how.isResumed() ? keys.resumed() : keys).create(key, data);
+            case "async" -> how.plain().run(
                     () -> js.publishAsync(subject, data).get(timeoutMs, TimeUnit.MILLISECONDS));
-            default -> PLAIN.run(() -> js.publish(subject, data));
+            default -> how.plain().run(() -> js.publish(subject, data));
         }
+    }
+
+    private void publishes(Connection nc) throws Exception {
+        var streams = nc.jetStreamManagement();
+        streams.addStream(
+                StreamConfiguration.builder().name("orders").subjects("orders.>").build());
+        nc.keyValueManagement().create(KeyValueConfiguration.builder().name("owners").build());
+        byte[] x = {1};
+        Orders.run(nc, x, x);
+        long sent = connection.getStatistics().getRequestsSent();
+        for (BadInput bad : BadInput.load(true)) {
+            String subject = bad.text("subject", "orders.a");
+            var resume = new Resume(bad.text("id", "a"), Instant.now());
+            if (bad.call().equals("publish")) {
+                throwsA(IllegalArgumentException.class,
+                        () -> calls.publish(subject, bad.data(), resume.id()));
+                throwsA(InDoubtException.class, () -> calls.publish(subject, bad.data(), resume));
+            } else {
+                String key = bad.text("key", "a");
+                throwsA(IllegalArgumentException.class, () -> keys.create(key, bad.data()));
+                throwsA(InDoubtException.class, () -> keys.resumed().create(key, bad.data()));
+            }
+        }
+        same(4L, calls.publish("orders.a", x, "a").getSeqno());
+        same(sent + 1, connection.getStatistics().getRequestsSent()); // and no lookup
+        same(4L, calls.publish("orders.a", x, new Resume("a", Instant.now())).getSeqno());
+        for (int seconds : new int[] {-61, 5}) {
+            var resume = new Resume("b", Instant.now().plusSeconds(seconds));
+            var doubt = throwsA(InDoubtException.class, () -> calls.publish("orders.a", x, resume));
+            same(List.of(StopReason.DEDUP_WINDOW, 0, resume),
+                    List.of(doubt.stopReason(), doubt.attempts(), doubt.resume().orElseThrow()));
+        }
+        var unknown = throwsA(InDoubtException.class,
+                () -> calls.publish("nobody", x, new Resume("b", Instant.now())));
+        same(0, unknown.attempts());
+        same(4L, streams.getStreamInfo("orders").getStreamState().getLastSequence());
+
+        Instant start = Instant.now().minusMillis(1);
+        var rejection = throwsA(InDoubtException.class, () -> calls.publish("full", new byte[200]));
+        same(true, rejection.getMessage().endsWith(" if true: unreplicated."));
+        same(true, rejection.resume().orElseThrow().firstSent().isAfter(start));
+        throwsA(JetStreamApiException.class,
+                () -> calls.withFacts(Fact.UNREPLICATED).publish("full", new byte[200]));
+        var noAck = JetStreamOptions.builder().publishNoAck(true).build();
+        throwsA(IllegalArgumentException.class, () -> RetryingJetStream.of(nc, noAck));
+        throwsA(IOException.class, () -> calls.keyValue("absent"));
+    }
+
+    private void creates(KeyValue bucket) throws Exception {
+        byte[] mine = {1};
+        byte[] theirs = {2};
+        long revision = keys.create("owner", mine);
+        same(revision, keys.create("owner", mine));
+        same(revision, keys.resumed().create("owner", mine));
+        throwsA(JetStreamApiException.class, () -> keys.create("owner", theirs));
+        throwsA(JetStreamApiException.class, () -> keys.resumed().create("owner", theirs));
+        bucket.put("owner", theirs); // this hides who created it
+        throwsA(JetStreamApiException.class, () -> keys.create("owner", mine));
+        throwsA(InDoubtException.class, () -> keys.resumed().create("owner", mine));
+        bucket.delete("owner");
+        throwsA(InDoubtException.class, () -> keys.resumed().create("owner", mine));
+        same(revision + 3, keys.create("owner", mine));
     }
 
     void everyday(String address, String nowhere) throws Exception {
@@ -63,13 +123,8 @@ class NatsDriver extends Driver {
         streams.addStream(stream.build());
         nc.keyValueManagement().create(KeyValueConfiguration.builder().name("b").build());
         open(address, "b", (int) PATIENCE.toMillis());
-        connect("recipe");
+        KeyValue bucket = nc.keyValue("b");
         byte[] x = {1};
-        for (Exception refusal : new Exception[] {
-                thrown(() -> NatsWrites.publish(nc, "full", x, "buffered", WINDOW)),
-                thrown(() -> NatsWrites.publish(connection, "full", x, "", WINDOW))}) {
-            same(true, refusal instanceof IllegalArgumentException);
-        }
         bucket.put("key", x);
         js.publish("full", x);
         var ninth = PublishOptions.builder().expectedLastSequence(9).build();
@@ -80,7 +135,6 @@ class NatsDriver extends Driver {
         rejected(conflict, () -> js.publish("full", x, ninth));
         rejected(conflict, () -> js.publishAsync("full", x, ninth).join());
         rejected(conflict, () -> bucket.create("key", x));
-        rejected(conflict, () -> NatsWrites.create(bucket, "key", new byte[2], Fact.UNREPLICATED));
         rejected("JSStreamNotMatchErr", () -> js.publish("full", x, other));
         rejected("JSStreamStoreFailedF", () -> js.publish("full", x));
         rejected("JSStreamMessageExceedsMaximumErr", () -> js.publish("full", new byte[200]));
@@ -94,6 +148,8 @@ class NatsDriver extends Driver {
         rejected("NATS_NO_SERVER", () -> Nats.connect(nowhere));
         same(1L, streams.getStreamInfo("full").getStreamState().getLastSequence());
         same(1L, bucket.get("key").getRevision());
+        publishes(nc);
+        creates(bucket);
 
         // By default, jnats cancels the future without saying that there were no responders.
         inDoubt("ECANCELED", () -> nc.request("nobody", x).get());
@@ -112,5 +168,7 @@ class NatsDriver extends Driver {
         nc.close();
         inDoubt("NATS_CONNECTION_CLOSED", pending::get);
         inDoubt("NATS_CONNECTION_CLOSED", () -> hasty.publish("full", x));
+        connection.close();
+        rejected("CLOSED", () -> calls.publish("orders.a", x));
     }
 }

@@ -9,9 +9,13 @@ import java.util.*;
 class Vectors {
     private static final long SUCCESS = -1;
     private static final long DEADLINE = -4;
-    private static final Map<Long, Operation> OPERATIONS = Map.of(0L, Operation.WRITE,
+    private static final int VERIFY = 1;
+    private static final int RESUMED = 2;
+    private static final Map<Long, Operation> OPERATIONS = Map.of(128L, Operation.SINGLE_WRITE,
             1L, Operation.READ, 2L, Operation.IDEMPOTENT, 4L, Operation.UNIQUE,
             8L, Operation.SEVERAL_STEPS);
+    private static final long OPTIONS =
+            Operation.IS_TRANSACTION | Operation.REREADS | Operation.NEW_SESSION;
     private static final Map<Long, Table> TABLES = new HashMap<>();
 
     public static void main(String[] args) throws Exception {
@@ -44,13 +48,15 @@ class Vectors {
     /** Returns Rust's answer and Java's, or null if the question is about another system. */
     private static Object[] answer(String question, long[] n, String text, String rust) {
         Table table = n.length == 0 ? null : TABLES.get(n[0]);
-        if (question.equals("history")) {
+        if (question.equals("history") && operation(n[0]) == null) { // Java cannot express it
+            return new Object[] {rust.split(" ")[0], "invalid_options"};
+        } else if (question.equals("history")) {
             return new Object[] {rust, replay(n)};
         } else if (question.equals("may_retry")) {
             return new Object[] {rust, status(n[0]).mayRetry(operation(n[1]))};
         } else if (question.equals("facts")) {
             return new Object[] {(int) Long.parseLong(rust),
-                    status(n[0]).given((int) n[1]).verdict};
+                    status(n[0]).withFacts((int) n[1]).verdict};
         } else if (question.equals("jetstream")) {
             Status found = Exceptions.jetStream((int) n[1], (int) n[0], text);
             return new Object[] {describe(find(numbers(rust))), describe(found)};
@@ -84,29 +90,38 @@ class Vectors {
     }
 
     private static Status status(long event) {
-        return Status.UNRECOGNIZED.with((int) event, 0).given((int) (event >> Integer.SIZE));
+        return Status.UNRECOGNIZED.with((int) event, 0).withFacts((int) (event >> Integer.SIZE));
     }
 
     private static Operation operation(long bits) {
-        Operation op = OPERATIONS.get(bits % Operation.TRANSACTION);
-        Retry.refuse(op == null, "Java cannot combine two operations");
-        op = (bits & Operation.TRANSACTION) == 0 ? op : op.transaction();
+        boolean isTransaction = (bits & Operation.IS_TRANSACTION) != 0;
+        Operation op = (bits & ~OPTIONS) == 0 && isTransaction
+                ? Operation.TRANSACTION
+                : OPERATIONS.get(bits & ~OPTIONS);
+        if (op == null) {
+            return null;
+        }
+        op = isTransaction ? op.transaction() : op;
         op = (bits & Operation.REREADS) == 0 ? op : op.rereads();
         return (bits & Operation.NEW_SESSION) == 0 ? op : op.newSession();
     }
 
     private static String replay(long[] n) {
-        Safety request;
-        try {
-            request = new Safety(operation(n[0]), (int) n[1], n[2] != 0);
-        } catch (IllegalArgumentException invalid) {
-            return "invalid_options 0";
+        Options options = new Options();
+        options.operation = operation(n[0]);
+        options.facts = (int) n[1];
+        options.isResumed = (n[2] & RESUMED) != 0;
+        options.window = options.operation.is(Operation.UNIQUE) ? Options.FOREVER : options.window;
+        boolean canVerify = (n[2] & VERIFY) != 0;
+        var request = new Safety(options.operation, options.facts, canVerify, options.isResumed);
+        if (options.mistake(canVerify) != null) {
+            request.stop(StopReason.INVALID_OPTIONS);
         }
         for (long event : Arrays.copyOfRange(n, 3, n.length)) {
             if (event == DEADLINE) {
                 request.deadline();
             } else if (request.step == Safety.Step.VERIFY && event < 0) {
-                request.verified(Verification.values()[(int) (SUCCESS - event)]);
+                request.verified(Verification.Answer.values()[(int) (SUCCESS - event)]);
             } else if (request.step == Safety.Step.VERIFY) {
                 request.readFailed(status(event));
             } else if (event == SUCCESS) {
@@ -119,13 +134,13 @@ class Vectors {
     }
 
     private static String state(Safety request) {
-        String doubt = " " + request.doubt();
+        String doubt = " " + request.doubt() + " " + request.missingFacts();
         return switch (request.step) {
             case DONE -> "done";
             case STOP -> name(request.obstacle) + doubt;
             case SEND, CONTINUE -> name(request.step) + doubt;
             case VERIFY -> {
-                request.verified(Verification.RULED_OUT);
+                request.verified(Verification.Answer.RULED_OUT);
                 yield "verify" + doubt + " " + state(request);
             }
         };

@@ -52,8 +52,8 @@ def live(nats, zookeeper):
     jvm.everyday("nats", "NatsDriver", nats)
     jvm.everyday("zookeeper", "ZooKeeperDriver", zookeeper)
     jvm.everyday("curator", "CuratorDriver", zookeeper)
-    for expected in "visit 1\n", *blocks("text"):
-        output = subprocess.check_output(jvm.program("curator", "Counter", zookeeper), text=True)
+    for expected in "", *blocks("text"):
+        output = subprocess.check_output(jvm.program("curator", "Visits", zookeeper), text=True)
         assert output == expected, output
 
 

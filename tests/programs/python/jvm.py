@@ -63,7 +63,8 @@ def program(name, main, *arguments):
             compile_to(classes, "curator nats fluss-client kafka", *sources)
             (classes / "done").touch()
     for_fluss = "--add-opens=java.base/java.nio=ALL-UNNAMED"
-    return java(name, for_fluss, main, *arguments, classes=classes)
+    cases = f"-Dderrno.cases={ROOT}/tests/data/cases"
+    return java(name, for_fluss, cases, main, *arguments, classes=classes)
 
 
 def everyday(name, driver, address):

@@ -12,36 +12,43 @@ fn check(name: &str) -> Command {
 }
 
 #[test]
-fn mvn_verify_builds_a_module_without_dependencies() {
+fn mvn_verify_builds_the_release_jars_which_run_alone_on_java_11() {
     let out = scratch("java-maven");
     run(Command::new("cp")
-        .arg("-r")
-        .args(["bindings/java/pom.xml", "bindings/java/src"].map(root))
-        .arg(&out));
+        .args(["-r", "--parents", "tests/data/cases"])
+        .args(["pom.xml", "LICENSE", "src"].map(|name| format!("bindings/java/{name}")))
+        .arg(&out)
+        .current_dir(root("")));
+    let project = out.join("bindings/java");
     let repository = prepared("jars/.repository", "setup-verify");
+    let java_11 = prepared("java-11/lib/jvm/bin/java", "setup-verify");
     let mut maven = Command::new("mvn");
     maven.arg(format!("-Dmaven.repo.local={}", repository.display()));
+    maven.arg(format!("-Djvm={}", java_11.display())); // for the unit tests
     run(maven
         .args(["-B", "--offline", "-DfailIfNoTests", "verify"])
-        .current_dir(&out));
+        .current_dir(&project));
 
     let version = env!("CARGO_PKG_VERSION");
-    let jar = out.join(format!("target/derrno-{version}.jar"));
+    let jar = |suffix| project.join(format!("target/derrno-{version}{suffix}.jar"));
     assert!(
-        jar.exists() && read("docs/JAVA.md").contains(&format!("<version>{version}<")),
+        jar("").exists() && read("docs/JAVA.md").contains(&format!("<version>{version}<")),
         "set the version in bindings/java/pom.xml and docs/JAVA.md"
     );
-    let module = stdout(
-        Command::new("jar")
-            .args(["--describe-module", "--file"])
-            .arg(jar),
-    );
-    assert!(
-        module
-            .trim()
-            .ends_with("\nexports derrno\nrequires java.base mandated"),
-        "{module}"
-    );
+    for (suffix, file) in [
+        ("", "META-INF/LICENSE"),
+        ("-sources", "derrno/Retry.java"),
+        ("-javadoc", "derrno/Retry.html"),
+    ] {
+        let files = stdout(Command::new("jar").arg("-tf").arg(jar(suffix)));
+        assert!(files.lines().any(|line| line == file), "{files}");
+    }
+    for options in [&["-cp"][..], &["--add-modules", "derrno", "-p"]] {
+        let mut java = Command::new(&java_11);
+        java.args(options).arg(jar(""));
+        let output = stdout(java.arg(root("tests/programs/java/WithoutClients.java")));
+        assert_eq!(output.trim(), "11 NOT_IDEMPOTENT");
+    }
 }
 
 #[test]

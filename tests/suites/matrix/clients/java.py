@@ -24,19 +24,18 @@ def client(name, system, artifact, jars, driver, writes=(), **fields):
 CLIENTS = [
     client(
         *("ZooKeeper-Java", "zookeeper", "zookeeper", "zookeeper", "ZooKeeperDriver"),
-        writes={"locked": LOCKED},
+        writes={"sequential": RECIPE, "locked": LOCKED},
         hides_unsent=("down",),
     ),
     client(
         *("Curator", "zookeeper", "curator-recipes", "curator", "CuratorDriver"),
-        writes={"background": PLAIN, "locked": LOCKED},
+        writes={"background": PLAIN, "sequential": RECIPE, "claim": RECIPE, "locked": LOCKED},
         hides_unsent=("down",),
-        requires=Setting("`new RetryNTimes(0, 0)`", write="plain", fault="reply_reset"),
+        requires=Setting("`RetryingCurator.policy`, for plain writes", "plain", "reply_reset"),
     ),
     client(
         *("jnats", "nats", "jnats", "nats", "NatsDriver"),
         writes={"async": PLAIN, "create": RECIPE},
-        note="The publish recipe refuses a connection without `reconnectBufferSize(0)`.",
     ),
     client(
         "fluss-client", "fluss", "fluss-client", "fluss-client", "FlussDriver", has_timeout=False

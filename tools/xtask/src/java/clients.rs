@@ -46,6 +46,8 @@ pub(super) struct Rule<'a> {
     pub(super) parts: Vec<&'static str>,
     /// The domain, the row and the exception's verdict, or `None` to use the cause.
     pub(super) code: Option<(&'a str, &'a RowDecl, Verdict)>,
+    /// Whether nothing was sent, whatever the cause says.
+    pub(super) not_sent: bool,
 }
 
 /// Returns the rules in order of precedence, and the members of the JSON export.
@@ -76,6 +78,7 @@ pub(super) fn load<'a>(
             classes: entry.class,
             parts: parts(entry.message.map_or(ANY_MESSAGE, |text| text.leak())),
             code: code.map(|(domain, row)| (domain, row, given(row))),
+            not_sent: entry.not_sent,
         });
     }
     for (domain, row) in rows {
@@ -99,6 +102,7 @@ fn derive<'a>(domain: &'a str, row: &'a RowDecl, rules: &mut Vec<Rule<'a>>) {
                 classes,
                 parts,
                 code,
+                not_sent: false,
             });
         }
     };

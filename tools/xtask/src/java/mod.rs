@@ -51,9 +51,10 @@ fn tables(domains: &[&Definition], rules: &[clients::Rule]) -> String {
             format!("{table}.find({}, {}), {bits:#x}", row.native, row.context)
         });
         text += &format!(
-            "        Exceptions.rule({:?}, {}, {});\n",
+            "        Exceptions.rule({:?}, {}, {}, {});\n",
             rule.classes,
             code.as_deref().unwrap_or("null, 0"),
+            rule.not_sent,
             strings(&rule.parts)
         );
     }

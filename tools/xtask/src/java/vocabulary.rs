@@ -99,26 +99,24 @@ pub(super) fn enums(domains: &[&Definition]) -> Vec<(&'static str, String)> {
         "",
     );
     let reasons = (1..).map_while(StopReason::from_number);
-    let reasons = reasons.map(|one| (one.name(), String::new(), format!("\"{one}\"")));
-    add("StopReason", "", reasons.collect(), "String message", "");
+    let reasons = reasons.map(|one| {
+        let doc = format!("The request stopped because {one}.");
+        (one.name(), doc, format!("\"{one}\""))
+    });
+    let (name, summary) = ("StopReason", "Why a request stopped without succeeding.");
+    add(name, summary, reasons.collect(), "String message", "");
     enums
 }
 
-/// An enum without a summary is not public.
 fn declare(name: &str, summary: &str, constants: &[Constant], fields: &str) -> String {
     let constants = constants.iter().map(|(name, doc, arguments)| {
         let text = format!("    /** {doc} */\n    {}({arguments})", name.to_uppercase());
-        text.trim_start_matches("    /**  */\n")
-            .trim_end_matches("()")
-            .to_owned()
+        text.trim_end_matches("()").to_owned()
     });
     let mut text = format!(
-        "enum {name} {{\n{};\n",
+        "/** {summary} */\npublic enum {name} {{\n{};\n",
         Vec::from_iter(constants).join(",\n")
     );
-    if !summary.is_empty() {
-        text = format!("/** {summary} */\npublic {text}");
-    }
     if !fields.is_empty() {
         let mut body = String::new();
         for (of, field) in fields.split(", ").filter_map(|field| field.split_once(' ')) {

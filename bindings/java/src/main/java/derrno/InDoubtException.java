@@ -1,27 +1,84 @@
 package derrno;
 
+import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
+
 /**
  * The request may have been applied, or may still be. Treating this as a failure duplicates writes,
- * and treating it as a success loses them. The cause is the exception of the last attempt.
+ * and treating it as a success loses them. The cause is the exception of the last attempt, if there
+ * was one.
  */
 public final class InDoubtException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final transient Status status;
+    /** The stop reason and the number of attempts. */
+    final Stopped stopped;
+    /** What a later call needs, or null. */
+    private final Resume resume;
 
-    InDoubtException(Status status, StopReason reason, Exception cause) {
-        super("in doubt after " + status + ": " + reason.message + hint(status), cause);
+    /**
+     * Creates the outcome of one attempt that is in doubt, for example to test your handler.
+     *
+     * @param cause the attempt's exception
+     * @param resume the result of {@link #resume}, or null
+     */
+    public InDoubtException(Exception cause, Resume resume) {
+        this(Derrno.fromError(cause).asOutcome(Doubt.UNKNOWN.bits), 0,
+                new Stopped(StopReason.NOT_IDEMPOTENT, 1), resume, cause);
+    }
+
+    InDoubtException(Status status, int missingFacts, Stopped stopped, Resume resume,
+            Exception cause) {
+        super("in doubt " + stopped.getMessage() + detail(status, cause) + hint(missingFacts),
+                cause);
         this.status = status;
+        this.stopped = stopped;
+        this.resume = resume;
     }
 
-    private static String hint(Status status) {
-        return status.doubtBits() == Doubt.EARLIER_COPY.bits
-                ? ". An earlier copy may have been applied; see Fact.SENT_ONCE"
-                : ". Reasons for doubt: " + status.doubt();
+    private static String detail(Status status, Exception cause) {
+        return cause == null ? "" : ": " + (status.domain().isPresent() ? status : cause);
     }
 
-    /** Returns the last attempt's status, with the doubt of all; unlisted after deserialization. */
+    private static String hint(int missingFacts) {
+        var names = new StringJoiner(", ", ". Facts that would settle this, if true: ", ".");
+        for (Fact fact : Fact.values()) {
+            if (fact.isIn(missingFacts)) {
+                names.add(fact.name().toLowerCase(Locale.ROOT));
+            }
+        }
+        return names.setEmptyValue("").toString();
+    }
+
+    /**
+     * Returns the last attempt's status, with the doubt of all attempts.
+     *
+     * @return the status, which is unlisted without an attempt, or after deserialization
+     */
     public Status status() {
         return status == null ? Status.UNRECOGNIZED : status;
     }
+
+    /**
+     * Returns why the request stopped.
+     *
+     * @return the reason
+     */
+    public StopReason stopReason() { return stopped.reason; }
+
+    /**
+     * Returns how often the request was attempted.
+     *
+     * @return the number of attempts, which is 0 if a resumed request sent nothing
+     */
+    public int attempts() { return stopped.attempts; }
+
+    /**
+     * Returns what is needed to continue a ready-made call that takes an ID.
+     *
+     * @return the ID and when it was first sent, or empty for any other request
+     */
+    public Optional<Resume> resume() { return Optional.ofNullable(resume); }
 }

@@ -1,19 +1,23 @@
 package derrno;
 
 /**
- * Describes what a second copy of a request would do. Pick a constant, and add options to continue
- * after a conflict or a lost session. An option that contradicts the operation throws {@link
- * IllegalArgumentException}.
+ * Describes what an attempt does, and what a second copy of it would do. An exception describes one
+ * call, so only you can say what else the attempt has done. Pick a constant, and add options to
+ * continue after a conflict or a lost session. {@link Retry} refuses an option that contradicts the
+ * operation.
  */
 public final class Operation {
-    private static final int BASE = 0b1111;
-    static final int TRANSACTION = 16;
+    private static final int BASE = 0b1000_1111;
+    static final int IS_TRANSACTION = 16;
     static final int REREADS = 32;
     static final int NEW_SESSION = 64;
 
-    /** A second copy would be applied again. */
-    public static final Operation WRITE = new Operation(0);
-    /** The request changes nothing, so it is never in doubt. */
+    /**
+     * The attempt makes one write, builds it inside the attempt, and waits for its acknowledgment,
+     * and that write is the last thing that can fail. Only then does "failed" mean "not applied".
+     */
+    public static final Operation SINGLE_WRITE = new Operation(128);
+    /** The request changes nothing, so it is never in doubt, and continues in a new session. */
     public static final Operation READ = new Operation(1);
     /** A second copy is harmless, even if it arrives after later writes. */
     public static final Operation IDEMPOTENT = new Operation(2);
@@ -21,6 +25,8 @@ public final class Operation {
     public static final Operation UNIQUE = new Operation(4);
     /** The steps are not rolled back together, so any failure leaves the request in doubt. */
     public static final Operation SEVERAL_STEPS = new Operation(8);
+    /** The attempt runs one whole transaction, and its commit is the last thing that can fail. */
+    public static final Operation TRANSACTION = SINGLE_WRITE.transaction();
 
     private final int bits;
 
@@ -28,21 +34,37 @@ public final class Operation {
         this.bits = bits;
     }
 
-    /** States that each attempt is a whole transaction, so conflicts and rollbacks are retried. */
+    /**
+     * States that each attempt is a whole transaction. This contradicts {@link #SEVERAL_STEPS}.
+     *
+     * @return an operation that is also retried after a conflict or a rollback
+     */
     public Operation transaction() {
-        Retry.refuse(is(SEVERAL_STEPS), "SEVERAL_STEPS cannot be a transaction");
-        return new Operation(bits | TRANSACTION);
+        return new Operation(bits | IS_TRANSACTION);
     }
 
-    /** States that each attempt reads the current version first, so conflicts are retried. */
+    /**
+     * States that each attempt reads the current version first, as a compare-and-set does. This
+     * contradicts {@link #UNIQUE} and {@link #SEVERAL_STEPS}.
+     *
+     * @return an operation that is also retried after a conflict
+     */
     public Operation rereads() {
-        Retry.refuse(is(UNIQUE) || is(SEVERAL_STEPS), "UNIQUE and SEVERAL_STEPS cannot reread");
         return new Operation(bits | REREADS);
     }
 
-    /** States that the request relies on no lock, ephemeral node or transaction of its session. */
+    /**
+     * States that the request relies on no lock, ephemeral node or transaction of its session.
+     *
+     * @return an operation that is also retried after the session or the client object is lost
+     */
     public Operation newSession() {
         return new Operation(bits | NEW_SESSION);
+    }
+
+    boolean isValid() {
+        return !(is(SEVERAL_STEPS) && hasAny(IS_TRANSACTION | REREADS))
+                && !(is(UNIQUE) && hasAny(REREADS));
     }
 
     boolean is(Operation base) {
@@ -57,8 +79,12 @@ public final class Operation {
         return is(IDEMPOTENT) || is(UNIQUE);
     }
 
+    boolean acceptsNewSession() {
+        return hasAny(NEW_SESSION) || is(READ);
+    }
+
     /** Returns whether an attempt is a single call, so that its error describes all of it. */
     boolean isOneCall() {
-        return !is(SEVERAL_STEPS) && !hasAny(TRANSACTION | REREADS);
+        return !is(SEVERAL_STEPS) && !hasAny(IS_TRANSACTION | REREADS);
     }
 }

@@ -3,10 +3,12 @@ package derrno;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import derrno.Safety.Step;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -15,218 +17,265 @@ import java.util.function.Function;
  *
  * <p>A request that is <em>done</em> returns. One that <em>failed</em> was not applied and never
  * will be, and throws the exception of its last attempt. Any other throws {@link InDoubtException}.
+ * For {@link Operation#SINGLE_WRITE}, this holds only if the attempt makes one write, builds it
+ * inside the attempt, and waits for its acknowledgment, and that write is the last thing that can
+ * fail.
  *
  * <p>An interrupt stops the loop at once. It throws {@link InterruptedException} if nothing was
  * applied, and otherwise {@link InDoubtException} with the thread's interrupt status set. Settings
- * that contradict each other throw {@link IllegalArgumentException} before the first attempt.
+ * that contradict each other throw {@link IllegalArgumentException} before the first attempt,
+ * except that a resumed request stays in doubt.
  */
 public final class Retry {
-    /** The shortest default deduplication window, JetStream's. */
-    private static final long DEFAULT_WINDOW_MS = 120_000;
-    /** How often a verification may find nothing. With the backoff, this is about two seconds. */
-    private static final int MAX_NOT_FOUND = 10;
-
-    /** One attempt that returns a value. */
+    /**
+     * One attempt that returns a value.
+     *
+     * @param <T> the value
+     * @param <E> the checked exception; for several, Java infers their common superclass
+     */
     @FunctionalInterface
     public interface Attempt<T, E extends Exception> {
-        /** Sends the request and waits. Returning a {@link Future} leaves a write in doubt. */
+        /**
+         * Sends the request and waits for its response.
+         *
+         * @return the request's value; a {@link Future} leaves a write in doubt
+         * @throws E if the attempt failed
+         * @throws InterruptedException if the thread was interrupted
+         */
         T call() throws E, InterruptedException;
     }
 
-    /** One attempt that returns nothing. */
+    /**
+     * One attempt that returns nothing.
+     *
+     * @param <E> the checked exception; for several, Java infers their common superclass
+     */
     @FunctionalInterface
     public interface Action<E extends Exception> {
-        /** Sends the request and waits for its response. */
+        /**
+         * Sends the request and waits for its response.
+         *
+         * @throws E if the attempt failed
+         * @throws InterruptedException if the thread was interrupted
+         */
         void run() throws E, InterruptedException;
     }
 
-    private final long timeoutMs;
-    private final Operation operation;
-    private final int facts;
-    private final long windowMs;
-    private final Function<Exception, Status> classifier;
+    final Options options;
 
-    private Retry(long timeoutMs, Operation operation, int facts, long windowMs,
-            Function<Exception, Status> classifier) {
-        this.timeoutMs = timeoutMs;
-        this.operation = requireNonNull(operation, "operation");
-        this.facts = facts;
-        this.windowMs = windowMs;
-        this.classifier = requireNonNull(classifier, "classifier");
+    private Retry(Options options) {
+        this.options = options;
     }
 
     /**
-     * Creates a loop. No retry starts after the timeout, but one verification can. A timeout of
-     * zero or less allows one attempt. Attempts are not interrupted, so give them a timeout too.
+     * Creates a loop.
+     *
+     * @param timeout how long to keep retrying; zero allows one attempt, and less is invalid. It
+     *     never interrupts an attempt, so give the client a timeout too. One verification can
+     *     follow it.
+     * @param operation what an attempt does
+     * @return the loop
      */
     public static Retry of(Duration timeout, Operation operation) {
-        long timeoutMs = Math.max(0, MILLISECONDS.convert(timeout));
-        return new Retry(timeoutMs, operation, 0, DEFAULT_WINDOW_MS, Derrno::classify);
-    }
-
-    /** Returns a copy with more facts, which must hold for every attempt. */
-    public Retry withFacts(Fact... more) {
-        return new Retry(timeoutMs, operation, facts | Status.bits(more), windowMs, classifier);
+        Options options = new Options();
+        options.setTimeout(timeout);
+        options.operation = requireNonNull(operation, "operation");
+        return new Retry(options);
     }
 
     /**
-     * Returns a copy for a server that remembers the key of a unique request this long. The timeout
-     * must be at most half of it. The default is two minutes; for a path or a primary key, pass
-     * {@code ChronoUnit.FOREVER.getDuration()}.
+     * States more facts.
+     *
+     * @param facts what is true of every attempt
+     * @return a copy with these facts and the earlier ones
+     */
+    public Retry withFacts(Fact... facts) {
+        return with(copy -> copy.facts |= Status.bits(facts));
+    }
+
+    /**
+     * States how long the server remembers the key of a unique request. A write in doubt is resent
+     * only during the first half of that time, which leaves the last copy time to arrive.
+     *
+     * @param window at least 1 ms, or {@code ChronoUnit.FOREVER.getDuration()} for a path or a
+     *     primary key. The default is two minutes.
+     * @return a copy with this window
      */
     public Retry withDedupWindow(Duration window) {
-        refuse(!operation.is(Operation.UNIQUE), "only UNIQUE has a deduplication window");
-        return new Retry(timeoutMs, operation, facts, MILLISECONDS.convert(window), classifier);
+        return with(copy -> copy.window = millis(window));
     }
 
     /**
-     * Returns a copy that classifies exceptions with this function. If it throws, or returns null
-     * or a success, the error is unlisted and in doubt.
+     * Classifies exceptions with a function, such as those of another library. Only a {@link Fact}
+     * removes doubt, so its status keeps the doubt of every exception that {@link Derrno#fromError}
+     * recognizes, including the causes.
+     *
+     * @param classifier if it throws, or returns null or a success, the error is unlisted and in
+     *     doubt
+     * @return a copy with this classifier
      */
-    public Retry withClassifier(Function<Exception, Status> function) {
-        return new Retry(timeoutMs, operation, facts, windowMs, function);
+    public Retry withClassifier(Function<Exception, Status> classifier) {
+        return with(copy -> copy.classifier = requireNonNull(classifier, "classifier"));
     }
 
-    /** Returns the attempt's value, or null if its error says that the write is a duplicate. */
+    /**
+     * Reports each retry just before it is sent, for logging or counting.
+     *
+     * @param listener receives the number of attempts so far, and the last one's exception. If it
+     *     throws, the request stops with that exception, or in doubt.
+     * @return a copy with this listener instead of any earlier one
+     */
+    public Retry onRetry(BiConsumer<Integer, Exception> listener) {
+        return with(copy -> copy.onRetry = requireNonNull(listener, "listener"));
+    }
+
+    /**
+     * Continues an idempotent request that ended in doubt, or a unique one whose window is forever.
+     *
+     * @return a copy whose requests start in doubt
+     */
+    public Retry resumed() {
+        return with(copy -> copy.isResumed = true);
+    }
+
+    /**
+     * Continues a unique request that ended in doubt. Nothing is sent once its key has used up half
+     * of the {@linkplain #withDedupWindow window}.
+     *
+     * @param keyAge the time since the key was first sent; a negative age counts as too old
+     * @return a copy whose requests start in doubt
+     */
+    public Retry resumed(Duration keyAge) {
+        boolean hasFraction = !keyAge.minusMillis(millis(keyAge)).isZero();
+        long age = Math.min(millis(keyAge), Options.FOREVER - 1) + (hasFraction ? 1 : 0);
+        return resumed().with(copy -> copy.keyAge = keyAge.isNegative() ? Options.FOREVER : age);
+    }
+
+    /**
+     * Runs a request.
+     *
+     * @param <T> the request's value
+     * @param <E> the attempt's checked exception
+     * @param attempt sends the request once
+     * @return the attempt's value, or null if its error says that the write is a duplicate
+     * @throws E if the request failed
+     * @throws InDoubtException if it may have been applied
+     * @throws InterruptedException if the thread was interrupted, and nothing was applied
+     */
     public <T, E extends Exception> T call(Attempt<T, E> attempt)
             throws E, InDoubtException, InterruptedException {
-        return loop(attempt, null, new Backoff(timeoutMs));
+        return new Request<T>(options, attempt, null, new Backoff()).<E>run();
     }
 
-    /** Runs a request and discards its value. */
+    /**
+     * Runs a write, and reads it back if it is in doubt or its key is rejected.
+     *
+     * @param <T> the request's value
+     * @param <E> the attempt's checked exception
+     * @param attempt sends the request once
+     * @param verify looks for the write. After a retryable error, it is repeated until the timeout.
+     *     A "not found" error counts as that answer. Any other error, or null, leaves the request
+     *     in doubt.
+     * @return the value of the attempt, or of {@link Verification#found(Object)}
+     * @throws E if the request failed
+     * @throws InDoubtException if it may have been applied
+     * @throws InterruptedException if the thread was interrupted, and nothing was applied
+     */
+    public <T, E extends Exception> T call(Attempt<T, E> attempt, Callable<Verification<T>> verify)
+            throws E, InDoubtException, InterruptedException {
+        requireNonNull(verify, "verify");
+        return new Request<T>(options, attempt, verify, new Backoff()).<E>run();
+    }
+
+    /**
+     * Runs a request and discards its value.
+     *
+     * @param <E> the attempt's checked exception
+     * @param attempt sends the request once
+     * @throws E if the request failed
+     * @throws InDoubtException if it may have been applied
+     * @throws InterruptedException if the thread was interrupted, and nothing was applied
+     */
     public <E extends Exception> void run(Attempt<?, E> attempt)
             throws E, InDoubtException, InterruptedException {
         call(attempt);
     }
 
-    /** Runs a request that returns nothing. */
+    /**
+     * Runs a request that returns nothing.
+     *
+     * @param <E> the attempt's checked exception
+     * @param attempt sends the request once
+     * @throws E if the request failed
+     * @throws InDoubtException if it may have been applied
+     * @throws InterruptedException if the thread was interrupted, and nothing was applied
+     */
     public <E extends Exception> void run(Action<E> attempt)
             throws E, InDoubtException, InterruptedException {
         call(withoutValue(attempt));
     }
 
     /**
-     * Runs a write, and calls {@code verify} to read it back if it is in doubt or its key is
-     * rejected. A read that throws a retryable error is repeated until the timeout. A "not found"
-     * error counts as that answer. Any other error, or null, leaves the request in doubt.
+     * Like {@link #call(Attempt, Callable)}, but discards the value.
+     *
+     * @param <E> the attempt's checked exception
+     * @param attempt sends the request once
+     * @param verify looks for the write
+     * @throws E if the request failed
+     * @throws InDoubtException if it may have been applied
+     * @throws InterruptedException if the thread was interrupted, and nothing was applied
      */
-    public <E extends Exception> void run(Attempt<?, E> attempt, Callable<Verification> verify)
+    public <E extends Exception> void run(Attempt<?, E> attempt, Callable<Verification<?>> verify)
             throws E, InDoubtException, InterruptedException {
-        loop(attempt, requireNonNull(verify, "verify"), new Backoff(timeoutMs));
+        requireNonNull(verify, "verify");
+        new Request<Object>(options, attempt, verify, new Backoff()).<E>run();
     }
 
-    /** Like {@link #run(Attempt, Callable)}, for a write that returns nothing. */
-    public <E extends Exception> void run(Action<E> attempt, Callable<Verification> verify)
+    /**
+     * Like {@link #call(Attempt, Callable)}, for a write that returns nothing.
+     *
+     * @param <E> the attempt's checked exception
+     * @param attempt sends the request once
+     * @param verify looks for the write
+     * @throws E if the request failed
+     * @throws InDoubtException if it may have been applied
+     * @throws InterruptedException if the thread was interrupted, and nothing was applied
+     */
+    public <E extends Exception> void run(Action<E> attempt, Callable<Verification<?>> verify)
             throws E, InDoubtException, InterruptedException {
         run(withoutValue(attempt), verify);
     }
 
-    @SuppressWarnings("unchecked") // an attempt throws only E and what the caller handles anyway
-    <T, E extends Exception> T loop(Attempt<T, E> attempt, Callable<Verification> verify,
-            Backoff backoff) throws E, InDoubtException, InterruptedException {
-        requireNonNull(attempt, "attempt");
-        refuse(operation.is(Operation.UNIQUE) && windowMs != Long.MAX_VALUE
-                && timeoutMs > windowMs / 2, StopReason.DEDUP_WINDOW.message);
-        Safety request = new Safety(operation, facts, verify != null);
-        Status status = Status.of(Kind.CANCELLED);
-        Exception error = null;
-        Exception readError = null;
-        try {
-            checkInterrupt(null);
-            for (long attempts = 1; sends(request); attempts++) {
-                try {
-                    T value = attempt.call();
-                    refuse(value instanceof Future, "the attempt must wait for its Future");
-                    return value;
-                } catch (Exception thrown) {
-                    error = thrown;
-                }
-                if (operation.is(Operation.READ) && Exceptions.innerDoubt(error) != null) {
-                    throw Exceptions.innerDoubt(error); // it was not a read after all
-                }
-                status = classify(error);
-                request.failed(status);
-                if (request.step == Step.DONE) {
-                    break;
-                }
-                checkInterrupt(error);
-                readError = settle(request, verify, backoff);
-                long failures = attempts == 1 && status.advice() == Advice.RETRY_NOW ? 0 : attempts;
-                if (sends(request) && !backoff.pause(failures, backoff.cap(status))) {
-                    request.deadline();
-                    readError = settle(request, verify, backoff);
-                }
-            }
-        } catch (InterruptedException interrupt) {
-            if (request.doubt() == 0) {
-                throw interrupt;
-            }
-            Thread.currentThread().interrupt();
-            request.obstacle = StopReason.CANCELLED;
-            error = error == null ? interrupt : error;
-        }
-        if (request.step == Step.DONE) {
-            return null;
-        } else if (request.doubt() == 0) {
-            throw (E) error;
-        }
-        Status outcome = status.asOutcome(request.doubt());
-        var doubt = new InDoubtException(outcome, request.obstacle, error);
-        if (readError != null) {
-            doubt.addSuppressed(readError);
-        }
-        throw doubt;
+    /**
+     * Returns why a request stopped. For a request that failed, the loop records this as a
+     * suppressed exception, so that a stack trace shows it too.
+     *
+     * @param thrown what the loop or a ready-made call threw
+     * @return the reason, or empty for any other exception
+     */
+    public static Optional<StopReason> stopReason(Throwable thrown) {
+        return Stopped.of(thrown).map(stopped -> stopped.reason);
     }
 
-    /** Verifies for as long as the request asks for it. Returns the last read error, or null. */
-    private Exception settle(Safety request, Callable<Verification> verify, Backoff backoff)
-            throws InterruptedException {
-        Exception error = null;
-        for (long reads = 1, notFound = 0; request.step == Step.VERIFY; reads++) {
-            Status outage = null;
-            try {
-                request.verified(requireNonNull(verify.call(), "verify returned null"));
-            } catch (Exception thrown) {
-                checkInterrupt(thrown);
-                error = thrown;
-                Status status = classify(thrown);
-                request.readFailed(status);
-                outage = Safety.obstacle(operation.transaction(), status) == null ? status : null;
-            }
-            long cap = outage == null ? Backoff.OUTAGE_CAP : backoff.cap(outage);
-            if (request.step != Step.VERIFY) {
-                break;
-            } else if (outage == null && ++notFound == MAX_NOT_FOUND) {
-                request.stop();
-            } else if (!backoff.pause(reads, cap)) {
-                request.deadline();
-            }
-        }
-        return error;
+    /**
+     * Returns how often a request was attempted.
+     *
+     * @param thrown what the loop or a ready-made call threw
+     * @return the number of attempts, or 0 for any other exception
+     */
+    public static int attempts(Throwable thrown) {
+        return Stopped.of(thrown).map(stopped -> stopped.attempts).orElse(0);
     }
 
-    private Status classify(Exception error) {
-        try {
-            boolean isOurs = Exceptions.innerDoubt(error) != null;
-            return isOurs ? Derrno.classify(error) : Status.asError(classifier.apply(error));
-        } catch (RuntimeException bug) { // letting it escape would report the request as failed
-            if (bug != error) {
-                error.addSuppressed(bug);
-            }
-            return Status.UNRECOGNIZED;
-        }
+    Retry with(Consumer<Options> change) {
+        Options copy = options.copy();
+        change.accept(copy);
+        return new Retry(copy);
     }
 
-    private static boolean sends(Safety request) {
-        return request.step == Step.SEND || request.step == Step.CONTINUE;
-    }
-
-    private static void checkInterrupt(Exception error) throws InterruptedException {
-        if (error instanceof InterruptedException) {
-            throw (InterruptedException) error;
-        } else if (Thread.interrupted()) {
-            throw (InterruptedException) new InterruptedException().initCause(error);
-        }
+    /** Rounds down, to between zero and {@link Options#FOREVER}. */
+    static long millis(Duration duration) {
+        return Math.max(0, MILLISECONDS.convert(duration));
     }
 
     private static <E extends Exception> Attempt<Void, E> withoutValue(Action<E> attempt) {
@@ -235,11 +284,5 @@ public final class Retry {
             attempt.run();
             return null;
         };
-    }
-
-    static void refuse(boolean isInvalid, String message) {
-        if (isInvalid) {
-            throw new IllegalArgumentException(message);
-        }
     }
 }

@@ -1,9 +1,10 @@
 package derrno;
 
+import static derrno.Operation.IS_TRANSACTION;
 import static derrno.Operation.NEW_SESSION;
 import static derrno.Operation.REREADS;
-import static derrno.Operation.TRANSACTION;
 
+import derrno.Verification.Answer;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -30,22 +31,15 @@ final class Safety {
     private boolean keyWasRejected;
     /** A verification has followed the latest attempt. */
     private boolean wasVerified;
+    /** A fact has added a reason for doubt, which no other fact clears. */
+    private boolean factAddedDoubt;
 
-    Safety(Operation operation, int facts, boolean canVerify) {
-        boolean isRead = operation.is(Operation.READ);
-        boolean hasSteps = operation.is(Operation.SEVERAL_STEPS);
-        Retry.refuse(canVerify && (isRead || hasSteps), "only a single write can be verified");
-        Retry.refuse(Fact.NOT_SENT.isIn(facts), "NOT_SENT cannot hold for every attempt");
-        Retry.refuse(Fact.READ.isIn(facts) && !isRead, "use Operation.READ");
-        Retry.refuse(Fact.SEVERAL_STEPS.isIn(facts) && !hasSteps, "use Operation.SEVERAL_STEPS");
-        Retry.refuse(Fact.BEFORE_COMMIT.isIn(facts) && operation.hasAny(TRANSACTION | NEW_SESSION),
-                "BEFORE_COMMIT describes one statement of a transaction that stays open");
+    /** The options must be valid; see {@link Options#mistake}. */
+    Safety(Operation operation, int facts, boolean canVerify, boolean isResumed) {
         this.operation = operation;
         this.facts = facts;
         this.canVerify = canVerify;
-        if (Fact.RESENT.isIn(facts) && operation.copyIsHarmless()) {
-            doubt = Doubt.EARLIER_COPY.bits; // even if this call never sends anything
-        }
+        doubt = isResumed && !operation.is(Operation.READ) ? Doubt.UNKNOWN.bits : 0;
     }
 
     /** Returns why the request would be in doubt if it stopped now, or 0. */
@@ -56,8 +50,19 @@ final class Safety {
         return keyWasRejected ? doubt | Doubt.EARLIER_COPY.bits : doubt;
     }
 
+    /** Returns the facts that would have kept the request out of doubt. */
+    int missingFacts() {
+        boolean noFactHelps = factAddedDoubt || keyWasRejected
+                || operation.is(Operation.SEVERAL_STEPS) || Doubt.UNKNOWN.isIn(doubt());
+        return noFactHelps ? 0 : doubt; // a fact has the bit of the reason that it clears
+    }
+
     void failed(Status error) {
         Status status = error.kind() == Kind.OK ? Status.of(Kind.UNKNOWN) : forAttempt(error);
+        if (step == Step.CONTINUE && Fact.NOT_SENT.isIn(error.facts)) {
+            status = status.withDoubt(Doubt.UNKNOWN.bits); // the attempt's earlier calls were sent
+        }
+        factAddedDoubt |= ((facts | error.facts) & Status.FACTS_THAT_ADD_DOUBT) != 0;
         boolean describesAttempt = operation.isOneCall() && !status.isUnlisted();
         boolean isDuplicate = status.advice() == Advice.NONE && status.effect() == Effect.APPLIED;
         wasVerified = false;
@@ -75,12 +80,12 @@ final class Safety {
         }
     }
 
-    void verified(Verification answer) {
-        doubt = answer == Verification.RULED_OUT ? 0 : doubt;
+    void verified(Answer answer) {
+        doubt = answer == Answer.RULED_OUT ? 0 : doubt;
         keyWasRejected = false;
         wasVerified = true;
         decide();
-        step = answer == Verification.FOUND ? Step.DONE : step;
+        step = answer == Answer.FOUND ? Step.DONE : step;
     }
 
     void readFailed(Status status) {
@@ -98,7 +103,19 @@ final class Safety {
         step = wasVerified ? Step.STOP : step;
     }
 
-    void stop() {
+    /** Forbids further attempts, but not verifications. */
+    void outOfAttempts(StopReason reason) {
+        obstacle = reason;
+        decide();
+    }
+
+    void stop(StopReason reason) {
+        doubt = step == Step.CONTINUE ? doubt() : doubt;
+        obstacle = reason;
+        step = Step.STOP;
+    }
+
+    void giveUp() {
         obstacle = obstacle == null ? StopReason.NOT_IDEMPOTENT : obstacle;
         step = Step.STOP;
     }
@@ -109,16 +126,16 @@ final class Safety {
         } else if (doubt != 0 && canVerify || keyWasRejected) {
             step = Step.VERIFY;
         } else {
-            stop();
+            giveUp();
         }
     }
 
     /** Only a commit can apply a whole transaction. The facts that add doubt still do. */
     private Status forAttempt(Status status) {
-        if (operation.hasAny(TRANSACTION) && Fact.BEFORE_COMMIT.isIn(status.facts)) {
-            return status.withDoubt(0).given(facts);
+        if (operation.hasAny(IS_TRANSACTION) && Fact.BEFORE_COMMIT.isIn(status.facts)) {
+            return status.withDoubt(0).withFacts(facts);
         }
-        return status.given(facts);
+        return status.withFacts(facts);
     }
 
     /** Returns why a failure must not be retried even if it was not applied, or null. */
@@ -132,14 +149,17 @@ final class Safety {
             return StopReason.NOT_RETRYABLE;
         } else if (losesSession(operation, status)) {
             return StopReason.SESSION_LOST;
-        } else if (isConflict && !operation.hasAny(TRANSACTION | REREADS)
-                || rolledBack && !operation.hasAny(TRANSACTION)) {
+        } else if (isConflict && !operation.hasAny(IS_TRANSACTION | REREADS)
+                || rolledBack && !operation.hasAny(IS_TRANSACTION)) {
             return StopReason.CONFLICT;
         }
         return null;
     }
 
     private static boolean losesSession(Operation operation, Status status) {
-        return status.lost().endsSession && !operation.hasAny(NEW_SESSION);
+        // A client can replace its session by itself, but only the caller can replace the client.
+        return status.lost() == Lost.SESSION
+                ? !operation.acceptsNewSession()
+                : status.lost().endsSession && !operation.hasAny(NEW_SESSION);
     }
 }

@@ -14,6 +14,7 @@ public final class Status {
     private static final int KNOWN_REASONS = 0b1111;
     private static final int ADDED_REASONS = 0b11;
     private static final int ADDED_SHIFT = 4;
+    static final int FACTS_THAT_ADD_DOUBT = ADDED_REASONS << ADDED_SHIFT;
     private static final int DOUBT_SHIFT = 24;
 
     private final Domain domain;
@@ -36,70 +37,136 @@ public final class Status {
         return new Status(domain, number, "UNLISTED", "the error is not recognized", verdict, 0);
     }
 
-    /** Returns a status for an error of your own, with the defaults of its kind and no message. */
+    /**
+     * Creates a status for an error of your own.
+     *
+     * @param kind what happened
+     * @return a status with the defaults of that kind, and no message
+     */
     public static Status of(Kind kind) {
         return new Status(null, 0, kind.name(), "", kind.verdict, 0);
     }
 
-    /** Returns the code's namespace, which is empty for an unrecognized error or your own. */
+    /**
+     * Returns the code's namespace.
+     *
+     * @return the domain, or empty for an unrecognized error or your own
+     */
     public Optional<Domain> domain() { return Optional.ofNullable(domain); }
 
-    /** Returns the code's number in its domain, or 0 if it has no domain. */
-    public int number() { return number; }
+    /**
+     * Returns the number that the system itself uses for this code.
+     *
+     * @return the number in its domain, or 0 if it has no domain
+     */
+    public int nativeCode() { return number; }
 
-    /** Returns the code's name, such as {@code NONODE}, or {@code UNLISTED}. */
+    /**
+     * Returns the code's name.
+     *
+     * @return a name such as {@code NONODE}, or {@code UNLISTED}
+     */
     public String name() { return name; }
 
-    /** Returns what happened and what to do. The wording may change. */
+    /**
+     * Returns what happened and what to do.
+     *
+     * @return a sentence, whose wording may change
+     */
     public String message() { return message; }
 
-    /** Returns what happened, in terms that are the same for every system. */
+    /**
+     * Returns what happened.
+     *
+     * @return a kind, which means the same for every system
+     */
     public Kind kind() { return Kind.of(verdict); }
 
-    /** Returns what could help. Use {@link #mayRetry} to find out whether a retry is also safe. */
+    /**
+     * Returns what could help.
+     *
+     * @return the advice; {@link #mayRetry} says whether a retry is also safe
+     */
     public Advice advice() { return Advice.of(verdict); }
 
-    /** Returns whether the request was applied, assuming that it was a write. */
+    /**
+     * Returns whether the request was applied.
+     *
+     * @return the effect, assuming that the request was a write
+     */
     public Effect effect() { return Effect.of(verdict); }
 
-    /** Returns how severe the error is. */
+    /**
+     * Returns how severe the error is.
+     *
+     * @return the severity
+     */
     public Severity severity() { return Severity.of(verdict); }
 
-    /** Returns which component reported the error. */
+    /**
+     * Returns which component reported the error.
+     *
+     * @return the component
+     */
     public Origin origin() { return Origin.of(verdict); }
 
-    /** Returns what must be replaced before the next attempt. */
+    /**
+     * Returns what must be replaced before the next attempt.
+     *
+     * @return the resource, or {@link Lost#NOTHING}
+     */
     public Lost lost() { return Lost.of(verdict); }
 
-    /** Returns whether the error is missing from the tables. Such an error is never retried. */
+    /**
+     * Returns whether the error is missing from the tables.
+     *
+     * @return true for an error that is therefore never retried
+     */
     public boolean isUnlisted() { return (verdict & UNLISTED) != 0; }
 
-    /** Returns whether this is an error after which a write may be stored, fully or in part. */
+    /**
+     * Returns whether a write is in doubt.
+     *
+     * @return true for an error after which it may be stored, fully or in part
+     */
     public boolean isInDoubt() { return kind() != Kind.OK && doubtBits() != 0; }
 
-    /** Returns why the write is in doubt, or an empty set if it is not. */
+    /**
+     * Returns why the write is in doubt.
+     *
+     * @return the reasons, or an empty set if it is not
+     */
     public Set<Doubt> doubt() {
         Set<Doubt> reasons = EnumSet.allOf(Doubt.class);
         reasons.removeIf(reason -> !isInDoubt() || (doubtBits() & reason.bits) == 0);
         return reasons;
     }
 
-    /** Returns whether a first attempt that failed in this way may be retried. */
+    /**
+     * Returns whether a first attempt that failed in this way may be retried.
+     *
+     * @param operation what an attempt does
+     * @return whether a retry is safe, and could succeed; false for a contradictory operation
+     */
     public boolean mayRetry(Operation operation) {
-        Safety request = new Safety(Objects.requireNonNull(operation, "operation"), 0, false);
+        Safety request = new Safety(operation, 0, false, false);
         request.failed(this);
-        return request.step == Safety.Step.SEND || request.step == Safety.Step.CONTINUE;
+        return operation.isValid()
+                && (request.step == Safety.Step.SEND || request.step == Safety.Step.CONTINUE);
     }
 
     /**
-     * Returns this status with more facts about the call. They change only the effect and the
-     * doubt. If two facts contradict each other, the one that adds doubt wins.
+     * Adds facts about the call. They change only the effect and the doubt. If two facts contradict
+     * each other, the one that adds doubt wins.
+     *
+     * @param facts what you know about the call
+     * @return a status with these facts and the earlier ones
      */
-    public Status given(Fact... facts) {
-        return given(bits(facts));
+    public Status withFacts(Fact... facts) {
+        return withFacts(bits(facts));
     }
 
-    Status given(int more) {
+    Status withFacts(int more) {
         int all = facts | more;
         if (all == 0) {
             return this;
@@ -136,10 +203,25 @@ public final class Status {
         return with(verdict, (doubt & ADDED_REASONS) << ADDED_SHIFT).withDoubt(doubt);
     }
 
-    /** Keeps only the facts that add doubt, because the others may describe just one of the two. */
-    Status withDoubtOf(Status cause) {
-        return with(verdict, (facts | cause.facts) & ADDED_REASONS << ADDED_SHIFT)
-                .withDoubt(doubtBits() | cause.doubtBits());
+    /** Adds the doubt of another error. A fact that clears doubt may describe just one of them. */
+    Status joinedWith(Status other) {
+        return other.isInDoubt() ? withDoubtOf(other, facts & FACTS_THAT_ADD_DOUBT) : this;
+    }
+
+    /** Adds the doubt of the error that this status labels, unless its own facts clear that. */
+    Status labeling(Status error) {
+        Status stated = error.withFacts(facts);
+        // Such a label only repeats that the call is a duplicate, or is still running.
+        boolean agrees = advice() == error.advice() && effect() == error.effect()
+                && (effect() == Effect.APPLIED || advice() == Advice.CONTINUE);
+        return stated.isInDoubt() && !agrees ? withDoubtOf(stated, facts) : this;
+    }
+
+    private Status withDoubtOf(Status other, int ownFacts) {
+        // The loop does not look at the doubt of a call that it continues.
+        int safe = advice() == Advice.CONTINUE ? Advice.STOP.into(verdict) : verdict;
+        return with(safe, ownFacts | other.facts & FACTS_THAT_ADD_DOUBT)
+                .withDoubt(doubtBits() | other.doubtBits());
     }
 
     Status with(int newVerdict, int newFacts) {

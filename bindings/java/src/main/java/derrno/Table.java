@@ -30,10 +30,14 @@ final class Table {
         Status row = new Status(domain, number, name, message, verdict, 0);
         rows.put(key(number, context), row);
         if (context == 0) {
-            // A callback's code, like a KeeperException, does not show whether Curator resent.
-            boolean mayBeResent = domain == Domain.ZOOKEEPER && row.effect() == Effect.NOT_APPLIED;
-            reported[number - lowest] = mayBeResent ? row.withDoubt(Doubt.EARLIER_COPY.bits) : row;
+            reported[number - lowest] = asReported(row);
         }
+    }
+
+    /** A callback's code, like a KeeperException, does not show whether Curator resent. */
+    Status asReported(Status row) {
+        boolean mayBeResent = domain == Domain.ZOOKEEPER && row.effect() == Effect.NOT_APPLIED;
+        return mayBeResent ? row.withDoubt(Doubt.EARLIER_COPY.bits) : row;
     }
 
     void wording(int number, int context, String... parts) {

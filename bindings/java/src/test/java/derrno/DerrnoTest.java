@@ -1,6 +1,7 @@
 package derrno;
 
 import static derrno.Derrno.classify;
+import static derrno.Derrno.fromError;
 import static org.junit.jupiter.api.Assertions.*;
 
 import java.net.ConnectException;
@@ -21,13 +22,13 @@ class DerrnoTest {
         for (var code : KeeperException.Code.values()) {
             // These two have no exception.
             if (code != KeeperException.Code.OK && code != KeeperException.Code.UNKNOWNSESSION) {
-                Status status = classify(KeeperException.create(code));
+                Status status = fromError(KeeperException.create(code));
                 assertEquals(classify(Domain.ZOOKEEPER, code.intValue()), status);
             }
         }
         for (Errors error : Errors.values()) {
             if (error != Errors.NONE) {
-                assertEquals(classify(Domain.KAFKA, error.code()), classify(error.exception()));
+                assertEquals(classify(Domain.KAFKA, error.code()), fromError(error.exception()));
             }
         }
         assertFalse(classify(Domain.ZOOKEEPER, 0).isInDoubt());
@@ -37,18 +38,18 @@ class DerrnoTest {
     @Test
     void aZooKeeperRejectionMayFollowAHiddenResend() {
         var exists = new KeeperException.NodeExistsException();
-        assertEquals(Set.of(Doubt.EARLIER_COPY), classify(exists).doubt());
-        assertEquals(Set.of(), classify(exists, Fact.SENT_ONCE).doubt());
-        assertTrue(classify(exists, Fact.RESENT).given(Fact.SENT_ONCE).isInDoubt());
+        assertEquals(Set.of(Doubt.EARLIER_COPY), fromError(exists).doubt());
+        assertEquals(Set.of(), fromError(exists, Fact.SENT_ONCE).doubt());
+        assertTrue(fromError(exists, Fact.RESENT).withFacts(Fact.SENT_ONCE).isInDoubt());
     }
 
     @Test
     void wrappersKeepTheStatusUnlessTheCauseMayBelongToAnotherRequest() {
         var cause = new InvalidTopicException("a b");
         var wrapped = new CompletionException(new RuntimeException("mine", cause));
-        assertEquals(classify(cause), classify(new ExecutionException(wrapped)));
-        assertFalse(classify(cause).isInDoubt());
-        Status aborted = classify(new KafkaException("in an error state", cause), Fact.SENT_ONCE);
+        assertEquals(fromError(cause), fromError(new ExecutionException(wrapped)));
+        assertFalse(fromError(cause).isInDoubt());
+        Status aborted = fromError(new KafkaException("in an error state", cause), Fact.SENT_ONCE);
         assertEquals(Kind.INVALID_ARGUMENT, aborted.kind());
         assertTrue(aborted.isInDoubt());
     }
@@ -63,22 +64,32 @@ class DerrnoTest {
                 new IllegalStateException("note: Connection is Draining"),
                 new RuntimeException("Connection is Draining"),
                 new RetryTest.Failure(Kind.OK))) {
-            Status status = classify(error, Fact.SENT_ONCE);
+            Status status = fromError(error, Fact.SENT_ONCE);
             assertTrue(status.isUnlisted() && status.isInDoubt(), error.getMessage());
             assertFalse(Derrno.mayRetry(error, Operation.READ));
         }
     }
 
     @Test
+    void aRolledBackOperationIsNotASuccess() {
+        for (int err : new int[] {0, -2}) {
+            assertEquals(Kind.ABORTED, Derrno.fromMultiError(err).kind());
+            assertEquals(Set.of(Doubt.EARLIER_COPY), Derrno.fromMultiError(err).doubt());
+            assertEquals(Effect.NOT_APPLIED, Derrno.fromMultiError(err, Fact.SENT_ONCE).effect());
+        }
+        assertEquals(classify(Domain.ZOOKEEPER, -101), Derrno.fromMultiError(-101));
+    }
+
+    @Test
     void nullIsRejected() {
-        var error = assertThrows(NullPointerException.class, () -> classify(null));
+        var error = assertThrows(NullPointerException.class, () -> fromError(null));
         assertTrue(error.getMessage().startsWith("error is null"));
     }
 
     @Test
     void theCallersTimeoutLosesNothing() {
-        Status status = classify(new java.util.concurrent.TimeoutException());
+        Status status = fromError(new java.util.concurrent.TimeoutException());
         assertEquals(List.of(Kind.TIMEOUT, Lost.NOTHING), List.of(status.kind(), status.lost()));
-        assertTrue(status.mayRetry(Operation.READ) && !status.mayRetry(Operation.WRITE));
+        assertTrue(status.mayRetry(Operation.READ) && !status.mayRetry(Operation.SINGLE_WRITE));
     }
 }

@@ -1,0 +1,134 @@
+package derrno;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.nats.client.Connection;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamOptions;
+import io.nats.client.KeyValue;
+import io.nats.client.Message;
+import io.nats.client.api.KeyValueEntry;
+import io.nats.client.api.KeyValueOperation;
+import io.nats.client.api.MessageInfo;
+import io.nats.client.support.Validator;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+
+/**
+ * Creates keys in a NATS bucket exactly once. {@link RetryingJetStream#keyValue} returns one, and
+ * describes the outcomes.
+ */
+public final class RetryingKeyValue {
+    private static final String EXPECTED_REVISION = "Nats-Expected-Last-Subject-Sequence";
+    private static final int NO_MESSAGE_FOUND = 10037;
+
+    /** jnats returns null for a request that times out or has no responders. */
+    private static final class NoResponse extends IOException implements Classified {
+        private static final long serialVersionUID = 1;
+
+        NoResponse() { super("the bucket's leader did not respond to a read"); }
+
+        @Override
+        public Status status() { return Status.of(Kind.UNAVAILABLE); }
+    }
+
+    private final Connection connection;
+    private final JetStreamOptions options;
+    private final KeyValue bucket;
+    private final Retry retry;
+
+    RetryingKeyValue(Connection connection, JetStreamOptions options, KeyValue bucket,
+            Retry settings) {
+        this.connection = connection;
+        this.options = options;
+        this.bucket = bucket;
+        retry = Calls.withLastingKey(settings, Operation.UNIQUE);
+    }
+
+    /**
+     * Continues a call that ended in doubt. Repeat it on the result, with the same arguments.
+     *
+     * @return a copy whose calls start in doubt
+     */
+    public RetryingKeyValue resumed() {
+        return new RetryingKeyValue(connection, options, bucket, retry.resumed());
+    }
+
+    /**
+     * Creates a key that is missing or deleted, or finds that it already has this value. The call
+     * first reads the key from the bucket's leader, which needs the permission for {@code
+     * $JS.API.STREAM.MSG.GET}.
+     *
+     * <p>If another client holds the key, the call fails, even after a lost response. It stays in
+     * doubt if that client may have overwritten or deleted this value. The key must not expire
+     * during the call, or a resend creates it again. A resumed call never creates a deleted key.
+     *
+     * @param key the key
+     * @param data a value that identifies the caller, and is therefore not empty
+     * @return the value's revision
+     * @throws IOException if the value was not stored, and the bucket did not respond
+     * @throws JetStreamApiException if the bucket rejected it, as it does if the key is taken
+     * @throws InDoubtException if it may have been stored
+     * @throws InterruptedException if the thread was interrupted, and nothing was stored
+     */
+    public long create(String key, byte[] data)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        Calls.prepare(retry, () -> {
+            RetryingJetStream.requireLiteral(key, "key");
+            Calls.requireIdentity(data);
+            return Validator.validateNonWildcardKvKeyRequired(key);
+        });
+        Backoff clock = new Backoff();
+        Duration timeout = Duration.ofMillis(retry.options.timeout);
+        // What a resumed call reads now may already be the result of the earlier call.
+        MessageInfo before = retry.options.isResumed ? null : Calls.read(timeout, () -> last(key));
+        boolean wasTaken = before != null && isValue(before);
+        // Unlike the client's create(), every copy expects one revision, so at most one is stored.
+        long expected = before == null || wasTaken ? 0 : before.getSeq();
+        Retry rest = retry.with(copy -> copy.timeout = Math.max(0, copy.timeout - clock.elapsed()));
+        return Calls.run(rest, () -> {
+            RetryingJetStream.requireConnected(connection);
+            return bucket.update(key, data, expected);
+        }, () -> {
+            MessageInfo now = last(key);
+            if (now != null && isValue(now) && Arrays.equals(now.getData(), data)) {
+                return Verification.found(now.getSeq());
+            }
+            boolean hasLost = wasTaken || now != null && followed(now, expected);
+            return hasLost ? Verification.ruledOut() : Verification.notFound();
+        });
+    }
+
+    private static boolean isValue(MessageInfo message) {
+        return new KeyValueEntry(message).getOperation() == KeyValueOperation.PUT;
+    }
+
+    /** Returns whether the server checked that a message directly follows this revision. */
+    private static boolean followed(MessageInfo message, long revision) {
+        return message.getHeaders() != null
+                && Long.toString(revision).equals(message.getHeaders().getFirst(EXPECTED_REVISION));
+    }
+
+    /**
+     * Returns the key's last message, or null. The client's get() hides deletions, and may ask a
+     * stale replica, which would still show a value of ours that has since been replaced.
+     */
+    private MessageInfo last(String key)
+            throws IOException, JetStreamApiException, InterruptedException {
+        RetryingJetStream.requireConnected(connection);
+        String name = bucket.getBucketName();
+        // Valid keys and bucket names need no escaping.
+        byte[] request = ("{\"last_by_subj\":\"$KV." + name + "." + key + "\"}").getBytes(UTF_8);
+        String subject = options.getPrefix() + "STREAM.MSG.GET.KV_" + name;
+        Duration timeout = options.getRequestTimeout() != null
+                ? options.getRequestTimeout()
+                : connection.getOptions().getConnectionTimeout();
+        Message reply = connection.request(subject, request, timeout);
+        if (reply == null || reply.isStatusMessage()) {
+            throw new NoResponse();
+        }
+        MessageInfo message = new MessageInfo(reply, "KV_" + name, false);
+        return message.getApiErrorCode() == NO_MESSAGE_FOUND ? null : message.throwOnHasError();
+    }
+}
