@@ -1,5 +1,5 @@
 # The test tiers and their setup; see README.md in this directory.
-.PHONY: test verify soak setup-test setup-verify compare wheel fuzz picture
+.PHONY: test verify safety soak setup-test setup-verify compare wheel fuzz picture
 
 # `make test` runs these test targets and the live scenarios for these systems. `make verify` runs all the others, and
 # reruns the NATS and ZooKeeper scenarios against the current server releases.
@@ -9,6 +9,8 @@ VERIFY_SUITES = $(CARGO) metadata --no-deps --format-version 1 | python3 -c 'imp
 	"--test=" + target["name"] for package in json.load(sys.stdin)["packages"] for target in package["targets"] \
 	if target["kind"] == ["test"] and not target["test"] and target["name"] not in sys.argv))' $(TEST_SUITES) live
 
+# Runs the rest of the line, and prints its time under the name that comes first.
+STEP = tests/step
 TEST = env -u MAKEFLAGS -u MAKELEVEL $(CARGO) test --no-fail-fast
 # Live tests spend most of their time waiting for servers, so they use more threads than there are cores.
 LIVE_THREADS ?= 6
@@ -18,34 +20,39 @@ LIVE = $(TEST) --test live -- --test-threads=$(LIVE_THREADS)
 C_AND_PYTHON = $(patsubst %,--include='*.%',c h cpp hpp java py pyi) --exclude-dir=target --exclude-dir=build \
 	benches bindings docs examples ffi include systems tests tools
 
-test: setup-test ## run `cargo test`, the lints, and the tests for C, C++, Python, one board, dqlite, NATS and ZooKeeper
+test: ## run `cargo test`, the lints, and the tests for C, C++, Python, one board, dqlite, NATS and ZooKeeper
+	$(STEP) setup-test $(MAKE) --no-print-directory setup-test
 	$(CARGO) fmt --all --check
 	! grep -rL "do not edit" $(C_AND_PYTHON) | LC_ALL=C.UTF-8 xargs grep -nE '^.{101}'
-	$(CARGO) clippy -q --workspace --all-targets --all-features -- -D warnings
+	$(STEP) clippy $(CARGO) clippy -q --workspace --all-targets --all-features -- -D warnings
 	@# --all-targets omits the suites that have `test = false`.
-	$(CARGO) clippy -q --workspace --test '*' --all-features -- -D warnings
-	RUSTDOCFLAGS="-D warnings" $(CARGO) doc -q --workspace --no-deps --all-features
-	$(TEST)
-	$(TEST) $(TEST_SUITES:%=--test=%)
-	$(LIVE) $(TEST_SYSTEMS:%=systems::%::)
+	$(STEP) 'clippy, other suites' $(CARGO) clippy -q --workspace --test '*' --all-features -- -D warnings
+	RUSTDOCFLAGS="-D warnings" $(STEP) rustdoc $(CARGO) doc -q --workspace --no-deps --all-features
+	$(STEP) 'cargo test' $(TEST)
+	$(STEP) '$(TEST_SUITES)' $(TEST) $(TEST_SUITES:%=--test=%)
+	$(STEP) 'live, Debian' $(LIVE) $(TEST_SYSTEMS:%=systems::%::)
 
 LYCHEE = $(BUILD)/conda/bin/lychee --offline --include-fragments --no-progress
 
 # Every step runs even if an earlier one fails, so that one long run shows all failures. `cargo test` already
 # finds stale files; the check here shows that the generator builds without the tables that it writes.
-verify: setup-verify ## run all other tests: other servers, the fault matrix, upstream checks, all boards, packaging
-	$(CARGO) xtask generate --check
+verify: ## run all other tests: other servers, the fault matrix, upstream checks, all boards, packaging
+	$(STEP) setup-verify $(MAKE) --no-print-directory setup-verify
+	$(STEP) generator $(CARGO) xtask generate --check
 	$(BUILD)/conda/bin/actionlint .github/workflows/*.yml
 	$(LYCHEE) $$(git ls-files '*.md')
 	$(BUILD)/conda/bin/cargo-deny --log-level error --workspace --all-features check licenses bans sources
 	failed=; suites=$$($(VERIFY_SUITES)) && test -n "$$suites" || exit; \
-	$(TEST) $$suites || failed="$$failed suites"; \
-	DERRNO_SERVERS=current $(LIVE) --skip systems::dqlite:: || failed="$$failed live"; \
-	$(PYTHON)/bin/python tests/suites/matrix || failed="$$failed matrix"; \
-	$(TEST) -p derrno --all-features || failed="$$failed core"; \
-	$(TEST) -p derrno-cli --all-features || failed="$$failed cli"; \
-	$(TEST) -p derrno-site || failed="$$failed site"; \
+	$(STEP) suites $(TEST) $$suites || failed="$$failed suites"; \
+	DERRNO_SERVERS=current $(STEP) live $(LIVE) --skip systems::dqlite:: || failed="$$failed live"; \
+	$(STEP) matrix $(PYTHON)/bin/python tests/suites/matrix || failed="$$failed matrix"; \
+	$(STEP) core $(TEST) -p derrno --all-features || failed="$$failed core"; \
+	$(STEP) cli $(TEST) -p derrno-cli --all-features || failed="$$failed cli"; \
+	$(STEP) site $(TEST) -p derrno-site || failed="$$failed site"; \
 	test -z "$$failed" || { echo "make verify: failed:$$failed" >&2; exit 1; }
+
+safety: setup-test setup-servers ## check the safety rules of Rust, C, Go and Java against each other and against the model
+	$(TEST) -q --lib --test default --test extended --test verify -- retry:: retry_c::the_c_state vendor::both_providers_conform agrees_with_rust
 
 compare: ## list the new, removed and renamed codes of SYSTEM, in its pinned packages or in the checkout SOURCE
 	@test -f systems/$(SYSTEM)/upstream/mod.rs || { echo "usage: make compare SYSTEM=nats [SOURCE=../nats-server]" >&2; exit 2; }
