@@ -18,6 +18,7 @@ mod json;
 mod oldest_rust;
 mod platforms;
 mod python;
+mod relocation;
 mod retry_c;
 mod texts;
 mod vendor;

@@ -1,5 +1,7 @@
 //! `cargo xtask generate` updates the generated files. With `--check`, it only reports those that are
 //! stale. With `--no-snapshots`, it skips the files that need the compiled tables, which is faster.
+//!
+//! `cargo xtask relocate URL MAVEN_GROUP` sets where the packages are published.
 
 use std::process::{Command, ExitCode};
 
@@ -11,8 +13,10 @@ fn main() -> ExitCode {
         ["generate"] => write().and_then(|()| write_snapshots()),
         ["generate", "--no-snapshots"] => write(),
         ["generate", "--check"] => check(),
+        ["relocate", url, group] => relocate(url, group).and_then(|()| write()),
         _ => {
             eprintln!("usage: cargo xtask generate [--check | --no-snapshots]");
+            eprintln!("       cargo xtask relocate URL MAVEN_GROUP");
             return ExitCode::from(2);
         }
     };
@@ -23,6 +27,13 @@ fn main() -> ExitCode {
             ExitCode::FAILURE
         }
     }
+}
+
+fn relocate(url: &str, group: &str) -> Result<(), String> {
+    for (path, text) in xtask::repository::relocated(url, group)? {
+        std::fs::write(root(path), text).map_err(|error| format!("{path}: {error}"))?;
+    }
+    Ok(())
 }
 
 fn write() -> Result<(), String> {

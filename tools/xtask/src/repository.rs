@@ -2,13 +2,16 @@
 
 use crate::source::{Problems, read, root};
 
+const PLACEHOLDER_NOTE: &str = "# A placeholder; see `cargo xtask relocate` in CONTRIBUTING.md.\n";
+const POM: &str = "bindings/java/pom.xml";
+const JAVA_GUIDE: &str = "docs/JAVA.md";
 const SCHEME: &str = "https://";
 const GO_DIRECTORY: &str = "/bindings/go";
 /// The files and directories that name the URL or the Go module.
 const PLACES: [&str; 7] = [
     "benches",
     "bindings/go",
-    "bindings/java/pom.xml",
+    POM,
     "bindings/python/pyproject.toml",
     "bindings/rust/Cargo.toml",
     "docs/GO.md",
@@ -29,6 +32,42 @@ pub fn url(manifest: &str, problems: &mut Problems) -> String {
         problems.add("Cargo.toml", line, message);
     }
     url.to_owned()
+}
+
+/// Returns the files that state the repository's URL and the Maven group, with these values. The
+/// generator then copies the URL to the other packages.
+///
+/// # Errors
+///
+/// If the URL cannot be a Go module's path, or the group is not a reversed domain name.
+pub fn relocated(new_url: &str, group: &str) -> Result<Vec<(&'static str, String)>, String> {
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "-_".contains(c);
+    let is_label = |label: &str| !label.is_empty() && label.chars().all(is_allowed);
+    if !group.contains('.') || !group.split('.').all(is_label) {
+        return Err("write the Maven group as a reversed domain name, such as org.example".into());
+    }
+    let (manifest, mut problems) = (read("Cargo.toml"), Problems::default());
+    let old_url = url(&manifest, &mut Problems::default());
+    let manifest = manifest.replace(PLACEHOLDER_NOTE, "");
+    let manifest = manifest.replacen(&format!("{old_url:?}"), &format!("{new_url:?}"), 1);
+    url(&manifest, &mut problems);
+    if !problems.is_empty() {
+        return Err(problems.to_string());
+    }
+    let pom = read(POM);
+    let old_group = pom.split("groupId>").nth(1).unwrap_or_default(); // the first is the project's
+    let regroup = |text: &str| {
+        text.replace(
+            &format!("<groupId>{old_group}"),
+            &format!("<groupId>{group}</"),
+        )
+    };
+    let guide = regroup(&read(JAVA_GUIDE));
+    Ok(vec![
+        ("Cargo.toml", manifest),
+        (POM, regroup(&pom)),
+        (JAVA_GUIDE, guide),
+    ])
 }
 
 /// Returns the path under which `go get` finds the module.

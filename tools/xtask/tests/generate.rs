@@ -199,7 +199,7 @@ fn a_new_row_changes_few_lines_of_the_combined_table() {
 
 #[test]
 fn every_package_follows_the_repository_url() {
-    use xtask::repository::{moved_to, url};
+    use xtask::repository::{moved_to, relocated, url};
 
     let files = moved_to("https://example.net/owner/name");
     for path in [
@@ -226,5 +226,9 @@ fn every_package_follows_the_repository_url() {
         let mut problems = xtask::source::Problems::default();
         url(&format!("\nrepository = {bad:?}"), &mut problems);
         assert!(problems.to_string().starts_with("Cargo.toml:2: "), "{bad}");
+        assert!(relocated(bad, "net.example").is_err(), "{bad}");
+    }
+    for bad in ["", "example", "net..example", "net.example</"] {
+        assert!(relocated("https://example.net/a", bad).is_err(), "{bad}");
     }
 }
