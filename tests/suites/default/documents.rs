@@ -68,6 +68,14 @@ fn readme_excerpts_match_their_sources() {
     }
 }
 
+#[test]
+fn readme_call_is_from_the_tested_guide() {
+    let (readme, guide) = (read("README.md"), read("docs/PYTHON.md"));
+    for line in first_block(&readme, "py").0.lines() {
+        assert!(guide.contains(line), "docs/PYTHON.md does not have: {line}");
+    }
+}
+
 /// The compiler ignores a file that no `mod` declares, so the tests in such a file would never run.
 #[test]
 fn every_test_file_is_part_of_a_tier() {
