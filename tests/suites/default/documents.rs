@@ -29,8 +29,8 @@ fn readme_c_program_prints_the_documented_output() {
         "-includederrno/dqlite.h".to_owned(),
     ];
     let two_files = vec![
-        format!("-I{}", path("amalgamation")),
-        path("amalgamation/derrno.c"),
+        format!("-I{}", path("ffi/amalgamation")),
+        path("ffi/amalgamation/derrno.c"),
     ];
     for library in [
         two_files,

@@ -279,7 +279,7 @@ fn the_committed_copy_is_what_the_tool_writes() {
     let copy = vendor_exactly(&scratch("vendor-committed"), "dqlite --names --retry");
     for name in ["derrno.h", "derrno.c"] {
         let written = fs::read_to_string(copy.join(name)).expect(name);
-        let is_same = written == read(&format!("amalgamation/{name}"));
+        let is_same = written == read(&format!("ffi/amalgamation/{name}"));
         assert!(is_same, "{name} is stale; run `cargo xtask generate`");
     }
 }

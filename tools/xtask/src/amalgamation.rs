@@ -23,6 +23,6 @@ pub(crate) fn files(
         ..Options::default()
     };
     let copy = vendor::generate(&options, &sources, domains, &[]).expect("dqlite can be vendored");
-    let place = |(path, text): (&str, &str)| (format!("amalgamation/{path}"), text.to_owned());
+    let place = |(path, text): (&str, &str)| (format!("ffi/amalgamation/{path}"), text.to_owned());
     copy.iter().map(place).collect()
 }
