@@ -18,7 +18,7 @@ LIVE = $(TEST) --test live -- --test-threads=$(LIVE_THREADS)
 
 # The arguments of grep for the sources that rustfmt does not cover. Hand-written lines have at most 100 columns.
 C_AND_PYTHON = $(patsubst %,--include='*.%',c h cpp hpp java py pyi) --exclude-dir=target --exclude-dir=build \
-	benches bindings docs examples ffi include systems tests tools
+	--exclude-dir=amalgamation benches bindings docs examples ffi include systems tests tools
 
 test: ## run `cargo test`, the lints, and the tests for C, C++, Python, one board, dqlite, NATS and ZooKeeper
 	$(STEP) setup-test $(MAKE) --no-print-directory setup-test
