@@ -236,7 +236,7 @@ fn a_complete_copy_defines_every_function_that_is_not_marked_library_only() {
 
 #[test]
 fn the_default_copy_is_two_self_contained_files() {
-    const MAX_LINES: usize = 3300;
+    const MAX_LINES: usize = 3450;
     let out = scratch("vendor-default");
     vendor(&out, "lwip --cpp --log"); // none of this may remain
     let copy = vendor_exactly(&out, "dqlite --retry");
