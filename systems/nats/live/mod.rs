@@ -385,7 +385,7 @@ fn the_nats_example_retries_only_when_it_is_safe() {
         let (mut link, _) = exchange(port, &format!("SUB {name}.* 1\r\n"), "PONG");
         publisher.send(&format!("{name}.x one id"));
         let mut lines = (&mut link).lines().map(|line| line.expect("a line"));
-        let message = lines.find(|line| line.starts_with("HMSG "));
+        let message = lines.find(|line| line.starts_with("MSG "));
         let message = message.expect("the subscriber receives the message");
         let inbox = message.split(' ').nth(3).expect("a reply subject");
         write!(link.get_mut(), "PUB {inbox} 2\r\n{{}}\r\n").expect("the server reads");
