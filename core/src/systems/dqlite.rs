@@ -6,7 +6,7 @@ use crate::generated::{raft, sqlite};
 /// dqlite numbers its own FAILURE codes from here.
 const FIRST_OWN_NUMBER: i32 = 1001;
 
-/// The most columns that a result can have, unless SQLite is built with another `SQLITE_MAX_COLUMN`.
+/// The most columns that a result can have: the default of `SQLITE_MAX_COLUMN`.
 const MAX_COLUMNS: i32 = 2000;
 
 /// The bits of an extended SQLite code that are its primary code.
@@ -172,7 +172,7 @@ fn one_of(status: Status, [first, second]: [Domain; 2], last: Domain) -> Status 
 /// otherwise the previous FAILURE will be mistaken for the response.
 ///
 /// A write with `RETURNING` is committed only when its last row has arrived, so pass the result of
-/// the call that sets `done`. dqlite 1.11.1 reports success for such a write, but does not store it.
+/// the call that sets `done`. dqlite 1.11.1 reports success for it, but does not store it.
 ///
 /// ```
 /// use derrno::codes::{dqlite, errno, sqlite};
