@@ -169,9 +169,9 @@ static void a_nested_call_finishes_before_its_output_is_read(void) {
     jsPubAck *ack = NULL;
     CHECK(derrno_succeeded(derrno_from_nats_publish(acknowledge(&ack), &ack, NULL)));
     jsErrCode error = JSStreamNotFoundErr;
-    CHECK_IN_DOUBT(derrno_from_nats(fail_without_a_code(&error), &error));
+    CHECK(derrno_from_nats(fail_without_a_code(&error), &error).native == NATS_ERR);
     error = JSStreamNotFoundErr;
-    CHECK_IN_DOUBT(derrno_from_nats_client(fail_without_a_code(&error), error, NULL));
+    CHECK(derrno_from_nats_client(fail_without_a_code(&error), error, NULL).native == NATS_ERR);
     sqlite3 *db = NULL;
     CHECK(derrno_from_sqlite(db, fail_in_a_new_connection(&db)).native ==
           SQLITE_CONSTRAINT_NOTNULL);

@@ -32,14 +32,15 @@ static struct derrno_status error(const char *name) {
 static struct derrno_result run(struct derrno_retry_options options, struct derrno_attempt first,
                                 const char *outcome, const char *attempts) {
     struct derrno_retry retry;
+    uint32_t sent = 0; // unlike the attempts, this also counts continuations
     DERRNO_RETRY_WITH(&retry, options) {
-        if (derrno_retry_attempts(&retry) > 1) first.status = OK;
+        if (++sent > 1) first.status = OK;
         derrno_retry_report_attempt(&retry, first);
     }
     const struct derrno_result result = derrno_retry_result(&retry);
     const enum derrno_outcome outcomes[] = {DERRNO_DONE, DERRNO_FAILED, DERRNO_IN_DOUBT};
     CHECK_CASE(result.outcome == outcomes[position(outcome, "done failed in_doubt ")]);
-    CHECK_CASE(result.attempts == (uint32_t)atoi(attempts));
+    CHECK_CASE(result.attempts == sent && sent == (uint32_t)atoi(attempts));
     return result;
 }
 
