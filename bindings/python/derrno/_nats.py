@@ -50,6 +50,7 @@ _KV_OPERATION = "KV-Operation"  # marks a key as deleted or purged
 _LONGEST_REVISION = {_EXPECTED_REVISION: str(2**64)}
 _NO_MESSAGE_FOUND = 10037
 _HEADERS_SIZE, _HEADER_SIZE = len("NATS/1.0\r\n\r\n"), len(": \r\n")
+_ID_HEADER_SIZE = _HEADERS_SIZE + _HEADER_SIZE + len(_MESSAGE_ID)
 _CLOCK_RESOLUTION = max(time.get_clock_info("time").resolution, 0.001)
 
 _TOKEN = r"(?![*>](?:\.|\Z))[^.\x00-\x20\x7f\ud800-\udfff]+"
@@ -221,16 +222,20 @@ class JetStream:
         """
         try:
             _check_subject(subject)
-            all_headers = dict(headers) if headers else {}
-            named = all_headers.get(_MESSAGE_ID)
+            check_bytes(payload)
             if resume is not None:
                 resume = Resume(*resume)
                 _check_resume(resume)
                 id = _agreed(id, resume.id)
-            id = all_headers[_MESSAGE_ID] = checked_id(id if named is None else _agreed(id, named))
+            if headers and _MESSAGE_ID in headers:
+                id = _agreed(id, headers[_MESSAGE_ID])
+            id = checked_id(id)
+            all_headers = {**headers, _MESSAGE_ID: id} if headers else {_MESSAGE_ID: id}
             if stream is not None:
                 all_headers[_EXPECTED_STREAM] = stream
-            self._link.check_message(payload, all_headers)
+            size = len(payload) + len(id) + _ID_HEADER_SIZE
+            if len(all_headers) > 1 or size > self._link.connection.max_payload:
+                self._link.check_message(payload, all_headers)
             if timeout is not None:
                 check_wait("timeout", timeout)
         except _MISTAKES as mistake:

@@ -20,9 +20,6 @@ class NodeExistsError(Exception):
 class Client:
     nodes, losses = {}, 1
 
-    def sync(self, path):
-        return path
-
     def get(self, path):
         return self.nodes.get(path), None  # the data and the stat
 
