@@ -1,23 +1,20 @@
-# The firmware examples. All programs share one build directory, so that `core` is built once per target.
+# The firmware examples.
 FIRMWARE = $(BUILD)/firmware
-BOARD = thumbv7m-none-eabi
-CROSS = CARGO_TARGET_DIR=$(abspath $(FIRMWARE)) DEFMT_LOG=info CARGO_PROFILE_RELEASE_OPT_LEVEL=s CARGO_PROFILE_CLIB_OPT_LEVEL=s \
-	$(CROSS_CARGO) $(BOARD)
-.PHONY: firmware
 DERRNO = $(CARGO) run -q -p derrno-cli --
-QEMU = timeout 60 qemu-system-arm -M mps2-an385 -display none -serial stdio -icount shift=6,sleep=off \
-	-semihosting-config enable=on,target=native -kernel
-PUMP = $(abspath $(FIRMWARE))/$(BOARD)/release/pump
-# The example's rustflags are passed to its own crate only. That is enough with LTO, and saves another build of `core`.
-firmware: ## run an embassy board in Rust that panics and loses power, and print its log
-	@$(SETUP) firmware
-	@$(SETUP) $(call build_std,$(BOARD))
+
+NUCLEO = thumbv7em-none-eabihf
+EMBASSY = $(abspath $(FIRMWARE))/embassy
+.PHONY: firmware
+firmware: $(BUILD)/renode/done ## run an STM32F4 in Rust that panics, hangs and loses power, and print its log
+	@$(SETUP) embassy
+	@$(SETUP) $(call build_std,$(NUCLEO))
 	@$(MAKE) -s $(TOOLS)/bin/flip-link
-	@cd examples/firmware-embassy && PATH="$$PATH:$(abspath $(TOOLS))/bin" RUSTFLAGS= $(CROSS) rustc -q --release --locked -- \
-		-Clinker=flip-link -Cllvm-args=-enable-tail-merge=false
-	@rm -rf $(FIRMWARE)/embassy && mkdir $(FIRMWARE)/embassy
-	@cd $(FIRMWARE)/embassy && { $(QEMU) $(PUMP) && $(QEMU) $(PUMP); } < /dev/null > serial
-	@$(DERRNO) decode --elf $(PUMP) $(FIRMWARE)/embassy/serial
+	@echo "building the firmware and running it in Renode; the first build takes a few minutes" >&2
+	@cd examples/firmware-embassy && PATH="$$PATH:$(abspath $(TOOLS))/bin" CARGO_TARGET_DIR=$(EMBASSY) \
+		env -u RUSTFLAGS $(CROSS_CARGO) $(NUCLEO) build -q --release --locked --config 'target.$(NUCLEO).linker="flip-link"'
+	@mkdir -p $(EMBASSY)/run && cp $(EMBASSY)/$(NUCLEO)/release/pump $(EMBASSY)/run
+	@cd $(EMBASSY)/run && RENODE_PREFIX=$(abspath $(BUILD))/renode timeout 600 $(CURDIR)/examples/firmware-embassy/renode/run pump
+	@$(DERRNO) decode --elf $(EMBASSY)/run/pump $(EMBASSY)/run/serial
 
 FREERTOS = $(MAKE) -s -C examples/firmware-freertos OUT=$(abspath $(FIRMWARE))/freertos CARGO=$(CARGO)
 .PHONY: firmware-freertos

@@ -63,7 +63,8 @@ compare: ## list the new, removed and renamed codes of SYSTEM, in its pinned pac
 PYTHON = $(BUILD)/python
 PIP_INSTALL = -m pip install -q --disable-pip-version-check --no-compile --no-deps
 WHEEL = $(BUILD)/wheels/derrno-*.whl
-CROSS_TARGETS = thumbv6m-none-eabi thumbv7m-none-eabi thumbv7em-none-eabihf riscv32imac-unknown-none-elf x86_64-pc-windows-gnu $(WASM)
+CROSS_TARGETS = thumbv6m-none-eabi thumbv7m-none-eabi thumbv7em-none-eabihf riscv32imac-unknown-none-elf riscv32imc-unknown-none-elf \
+	x86_64-pc-windows-gnu $(WASM)
 
 setup-test: ## install the dependencies of `make test`, so that you can run single tests with cargo
 	@$(SETUP) test
@@ -75,7 +76,8 @@ setup-verify: setup-test setup-servers ## install the dependencies of `make veri
 	@$(SETUP) verify $(call build_std,$(CROSS_TARGETS))
 	@$(SETUP) --into $(BUILD)/rust-1.85 oldest-rust
 	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node printers)) \
-		$(TOOLS)/bin/defmt-print $(TOOLS)/bin/flip-link $(MQTT)/upstream.a site $(CLIB)/THIRD-PARTY-LICENSES $(BUILD)/conda/done
+		$(TOOLS)/bin/defmt-print $(TOOLS)/bin/flip-link $(MQTT)/upstream.a site $(CLIB)/THIRD-PARTY-LICENSES \
+		$(BUILD)/conda/done $(BUILD)/renode/done
 	@$(FREERTOS) sources
 	$(BUILD)/fleet/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
 	$(CARGO) build -q -p derrno-cli --all-features
@@ -114,9 +116,9 @@ $(BUILD)/printers/done: systems/packages.toml | $(PYTHON)/done
 	touch $@
 
 # These tools are installed as prebuilt binaries, because they would take minutes to compile.
-$(BUILD)/conda/done: tests/setup/conda.txt
+$(BUILD)/conda/done $(BUILD)/renode/done: $(BUILD)/%/done: tests/setup/%.txt
 	@command -v micromamba > /dev/null || \
-		{ echo "mdBook and the linters come from conda-forge: install micromamba (see mamba.readthedocs.io) and put it on the PATH" >&2; exit 1; }
+		{ echo "$$(echo $$(cat $<)) must be installed from conda-forge: install micromamba (see mamba.readthedocs.io) and put it on the PATH" >&2; exit 1; }
 	rm -rf $(@D)
 	micromamba create -y -q -p $(abspath $(@D)) -c conda-forge --file $<
 	touch $@

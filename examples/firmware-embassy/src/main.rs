@@ -2,13 +2,14 @@
 
 #![no_std]
 #![no_main]
-#![deny(unsafe_code)]
+#![forbid(unsafe_code)]
 
-#[allow(unsafe_code)]
-mod board; // stands in for your HAL
+mod board; // a NUCLEO-F401RE, with embassy-stm32
+mod plant; // a simulated pump
 
+use defmt_rtt as _;
 use derrno::Operation;
-use derrno::log::{AsyncStore, LogErr, ResetReason};
+use derrno::log::{LogErr, ResetReason, Store};
 use derrno::retry::{DelayClock, Retry};
 use embassy_time::{Delay, Duration, Instant, Timer};
 use embedded_hal_async::i2c::I2c;
@@ -34,23 +35,30 @@ enum PumpError {
 
 #[cortex_m_rt::exception]
 fn SysTick() {
-    let milliamps = board::motor_milliamps();
+    let milliamps = plant::motor_milliamps();
     if milliamps > 2000 {
         derrno::log!(PumpError::Overcurrent { milliamps });
+    }
+    if board::watchdog_is_overdue() {
+        derrno::log::log_watchdog(0); // records where the program hangs
+        board::wait_for_watchdog();
     }
 }
 
 #[embassy_executor::task]
-async fn control(mut i2c: board::I2c) {
+async fn control(mut i2c: plant::I2c) {
     let retry = Retry::new(Duration::from_secs(2).into(), Operation::READ);
     loop {
         Timer::after_millis(200).await;
         let mut level = [0];
         let read = async |_| i2c.read(0x48, &mut level).await.log_err();
-        let clock = DelayClock::new(Delay, || Instant::now().as_millis(), board::SERIAL_NUMBER);
+        let clock = DelayClock::new(Delay, || Instant::now().as_millis(), board::chip_id());
         match retry.run_async_mut(clock, read).await {
-            Ok(()) if level == [0] => derrno::log!(PumpError::DryRun),
-            // A bug: there is no range check.
+            Ok(()) if level == [0] => {
+                derrno::log!(PumpError::DryRun);
+                plant::wait_for_inlet(); // a bug: this blocks every task
+            }
+            // Another bug: there is no range check.
             Ok(()) => defmt::info!("speed {}%", SPEED_BY_LEVEL[usize::from(level[0])]),
             Err(error) => defmt::warn!("the sensor failed: {}", error.status),
         }
@@ -59,29 +67,26 @@ async fn control(mut i2c: board::I2c) {
 
 #[embassy_executor::main]
 async fn main(spawner: embassy_executor::Spawner) {
-    let board::Board {
-        i2c,
-        mut modem,
-        flash,
-        was_reset,
-    } = board::init();
-    let reason = match was_reset {
-        true => ResetReason::Software,
-        false => ResetReason::PowerOn,
+    let mut board = board::init();
+    let reason = match board.reset {
+        board::Reset::PowerOn => ResetReason::PowerOn,
+        board::Reset::Pin => ResetReason::Pin,
+        board::Reset::Software => ResetReason::Software,
+        board::Reset::Watchdog => ResetReason::Watchdog,
     };
     JOURNAL.log_boot(reason, VERSION);
-    let mut store = AsyncStore::open(flash, 0..board::Flash::SIZE, &JOURNAL)
-        .await
-        .unwrap();
-    spawner.spawn(control(i2c).unwrap());
+    let mut store = Store::open(board.flash, board::LOG_RANGE, &JOURNAL).unwrap();
+    spawner.spawn(control(plant::start(board.reset)).unwrap());
     loop {
-        Timer::after_secs(1).await;
-        store.save().await.ok(); // if this fails, the records are sent from RAM
-        while let Some(record) = store.peek().await {
-            if modem.write_all(&record.to_frame()).log_err().is_err() {
+        board.watchdog.feed();
+        store.save().ok(); // if this fails, the records are sent from RAM
+        while let Some(record) = store.peek() {
+            if board.modem.write_all(&record.to_frame()).is_err() {
                 break;
             }
-            store.confirm(&record).await;
+            store.confirm(&record);
+            board.watchdog.feed();
         }
+        Timer::after_secs(1).await;
     }
 }

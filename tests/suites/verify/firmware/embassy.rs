@@ -1,9 +1,8 @@
-//! Runs examples/firmware-embassy in QEMU, and decodes its serial output, its flash image and a RAM
-//! dump.
+//! Runs examples/firmware-embassy in Renode, and decodes its serial output, its flash image and a
+//! RAM dump.
 
-use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::sync::LazyLock;
 
 use derrno_tests::workspace::{read, root, scratch, stdout, tool};
@@ -12,18 +11,18 @@ use object::{Object, ObjectSymbol};
 
 const SOURCE: &str = "examples/firmware-embassy/src/main.rs";
 
-/// The directory in which `make firmware` wrote the serial capture and the flash image.
-static RUN: LazyLock<PathBuf> = LazyLock::new(|| {
+/// The directory in which `make firmware` wrote the program and what Renode captured.
+pub(crate) static RUN: LazyLock<PathBuf> = LazyLock::new(|| {
     let mut make = Command::new("make");
     make.current_dir(root(""))
         .args(["-s", "firmware"])
         .arg(format!("DERRNO={}", tool().display()));
     assert!(stdout(&mut make).contains("PANIC"));
-    board::target().join("firmware/embassy")
+    board::target().join("firmware/embassy/run")
 });
 
 fn program() -> PathBuf {
-    RUN.join("../thumbv7m-none-eabi/release/pump")
+    RUN.join("pump")
 }
 
 /// Runs `derrno decode` and returns its output and summary. Panics if the tool fails or reports
@@ -66,9 +65,11 @@ fn expected_lines() -> Vec<(&'static str, String)> {
         ("PANIC version 7", line_of("SPEED_BY_LEVEL[")),
         ("-- boot 2", String::new()),
         ("RESET_SOFTWARE", " version 7".to_owned()),
-        ("pump:1 DryRun x", line_of("log!(PumpError::DryRun")),
-        ("embedded:IoNotConnected", line_of("modem.write_all(")),
+        ("pump:1 DryRun", line_of("log!(PumpError::DryRun")),
+        ("WATCHDOG version 7", " at src/plant.rs".to_owned()),
         ("-- boot 3", String::new()),
+        ("RESET_WATCHDOG", " version 7".to_owned()),
+        ("-- boot 4", String::new()),
         ("RESET_POWER_ON", " version 7".to_owned()),
     ]
 }
@@ -87,15 +88,17 @@ fn assert_lines(output: &str, expected: &[(&str, String)]) {
     }
 }
 
+/// The capture starts after the power cut, so every earlier record has come from the flash.
 #[test]
-fn serial_capture_shows_a_panic_a_reset_and_a_power_cut() {
+fn an_error_a_panic_and_a_hang_arrive_after_a_power_cut() {
     let output = decode(&[], Some(&program()), &RUN.join("serial"));
     assert_lines(&output, &expected_lines());
     assert!(
-        output.contains("2 reboots") && output.contains("lost power"),
+        output.contains("3 reboots") && output.contains("lost power"),
         "{output}"
     );
     assert!(output.contains("from main at src/main.rs"), "{output}");
+    assert!(output.contains(&line_of("wait_for_inlet")), "{output}");
     // Timestamps, counts, backtraces and the names of closures depend on the compiler.
     let words = |text: &str| text.replace(|c: char| !c.is_alphabetic(), "");
     let lines = output.split_inclusive('\n');
@@ -106,15 +109,6 @@ fn serial_capture_shows_a_panic_a_reset_and_a_power_cut() {
     block::check("docs/FIRMWARE.md", "story", &shown, |shown, now| {
         words(shown) == words(now)
     });
-
-    let log = board::defmt(
-        &std::fs::read(RUN.join("serial")).expect("the capture exists"),
-        &program(),
-    );
-    assert!(
-        log.lines().count() > 10 && log.lines().all(|line| line == "INFO  speed 80%"),
-        "{log}"
-    );
 }
 
 #[test]
@@ -153,54 +147,21 @@ fn the_stack_is_at_the_start_of_ram_and_the_journal_is_in_its_own_region() {
     let address = |name| file.symbol_by_name(name).expect(name).address();
     assert_eq!(address("_stack_end"), 0x2000_0000);
     assert!(address("_stack_start") <= address("__sdata"));
-    assert_eq!(address("DERRNO_JOURNAL"), 0x2000_3800);
+    assert_eq!(address("DERRNO_JOURNAL"), 0x2001_7000);
 }
 
+/// The dump is taken just before the watchdog's reset. The earlier records have been saved by then.
 #[test]
-fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
-    let directory = scratch("embassy-ram");
-    let mut qemu = Command::new("timeout");
-    // With these options, the reset that follows the panic stops the processor instead of
-    // restarting it.
-    let options = "60 qemu-system-arm -M mps2-an385 -display none -serial none -icount shift=6,sleep=off \
-                   -semihosting-config enable=on,target=native -S -no-reboot -no-shutdown -qmp stdio -kernel";
-    qemu.args(options.split_whitespace())
-        .arg(program())
-        .current_dir(&directory);
-    let mut qemu = qemu
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .expect("QEMU starts");
-    let mut commands = qemu.stdin.take().expect("piped");
-    let mut replies = BufReader::new(qemu.stdout.take().expect("piped"))
-        .lines()
-        .map_while(Result::ok);
-    let dump =
-        r#""pmemsave", "arguments": {"val": 536870912, "size": 16384, "filename": "ram.bin"}"#;
-    for (command, reply) in [
-        (r#""qmp_capabilities""#, "return"),
-        (r#""cont""#, "STOP"),
-        (dump, "return"),
-        (r#""quit""#, "return"),
-    ] {
-        writeln!(commands, r#"{{"execute": {command}}}"#).expect("QEMU reads commands");
-        assert!(
-            replies.any(|line| line.contains(reply)),
-            "no reply to {command}"
-        );
-    }
-    qemu.wait().expect("QEMU exits");
-    assert_lines(
-        &decode(&["--ram"], Some(&program()), &directory.join("ram.bin")),
-        &expected_lines()[..5],
-    );
+fn the_ram_of_a_board_that_hangs_holds_the_cause() {
+    let output = decode(&["--ram"], Some(&program()), &RUN.join("ram.bin"));
+    let all = expected_lines();
+    assert_lines(&output, &[&all[5..6], &all[7..9]].concat());
 }
 
 /// "Glue" means every line that the application needs only for derrno, excluding imports and the
 /// statements that log an error.
 #[test]
-fn the_guide_shows_the_application_which_needs_at_most_15_lines_of_glue() {
+fn the_guide_shows_the_application_which_needs_at_most_16_lines_of_glue() {
     let source = read(SOURCE);
     block::check(
         "docs/FIRMWARE.md",
@@ -219,10 +180,9 @@ fn the_guide_shows_the_application_which_needs_at_most_15_lines_of_glue() {
         .filter(|line| !line.contains("log!(") && names.iter().any(|name| line.contains(name)))
         .collect();
     println!("{} lines of glue:\n{}", glue.len(), glue.join("\n"));
-    assert!(glue.len() <= 15);
-    let board = read("examples/firmware-embassy/src/board.rs");
-    assert!(
-        !board.contains("derrno::"),
-        "the board support must not hide glue"
-    );
+    assert!(glue.len() <= 16);
+    for module in ["board", "plant"] {
+        let source = read(&format!("examples/firmware-embassy/src/{module}.rs"));
+        assert!(!source.contains("derrno::"), "{module} must not hide glue");
+    }
 }

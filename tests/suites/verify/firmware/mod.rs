@@ -1,4 +1,4 @@
-//! Runs derrno on boards in QEMU.
+//! Runs derrno on boards in QEMU and Renode.
 //!
 //! The programs are in tests/programs/firmware/rust/src/bin and tests/programs/firmware/c. The
 //! `.txt` file next to a program contains its expected output.
@@ -9,7 +9,7 @@ mod c_logger;
 mod comparison;
 mod crashes;
 mod defmt;
-mod embassy;
+pub(crate) mod embassy;
 mod log;
 mod peer;
 mod ports;

@@ -5,12 +5,10 @@ use derrno_tests::elf::Elf;
 use derrno_tests::workspace::{root, run};
 
 #[test]
-fn the_store_compiles_with_the_flash_drivers_of_embassy_stm32_and_embassy_nrf() {
-    for hal in ["embassy-stm32", "embassy-nrf"] {
-        let mut cargo = cross_cargo("thumbv7m-none-eabi", "build");
-        cargo.current_dir(root("tests/programs/firmware/drivers"));
-        run(cargo.args(["--release", "--features", hal]));
-    }
+fn the_store_compiles_with_the_flash_drivers_of_embassy_nrf() {
+    let mut cargo = cross_cargo("thumbv7m-none-eabi", "build");
+    cargo.current_dir(root("tests/programs/firmware/drivers"));
+    run(cargo.arg("--release"));
 }
 
 /// The async store is exempt, because every `async fn` panics if it is polled after completion.

@@ -198,22 +198,25 @@ fn run_readme_commands(example: &str, program: &str, target: &str) -> String {
     temp.shell(
         "",
         &format!(
-            "alias derrno={}\nexport CARGO_TARGET_DIR={} PATH=$PATH:{}\n{commands}",
+            "alias derrno={}\nexport CARGO_TARGET_DIR={} PATH=$PATH:{} RENODE_PREFIX={}\n{commands}",
             tool().display(),
             target_path(target).display(),
-            target_path("tools/bin").display() // for flip-link
+            target_path("tools/bin").display(), // for flip-link
+            target_path("renode").display(),
         ),
     )
 }
 
 #[test]
 fn rust_firmware_builds_outside_the_repository_as_its_readme_describes() {
-    let output = run_readme_commands("firmware-embassy", "cargo run", "firmware/outside");
+    // This shares the build of the HAL with `make firmware`, and overwrites its program.
+    std::sync::LazyLock::force(&crate::firmware::embassy::RUN);
+    let output = run_readme_commands("firmware-embassy", "renode/run", "firmware/embassy");
     assert!(
         output
             .lines()
             .any(|line| line.contains("PANIC version 7") && line.contains("src/main.rs:"))
-            && output.contains("-- boot 3"),
+            && output.contains("-- boot 4"),
         "{output}"
     );
 }
