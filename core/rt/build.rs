@@ -1,10 +1,11 @@
-//! Puts the linker script `derrno.x` on the search path of bare-metal programs, and describes
-//! their target to the fault handlers.
+//! Puts the linker scripts `derrno.x` and `derrno-esp.x` on the search path of bare-metal programs,
+//! and describes their target to the fault handlers.
 
 use std::{env, fs, io, path::PathBuf};
 
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=derrno.x.in");
+    println!("cargo::rerun-if-changed=derrno-esp.x");
     println!("cargo::rustc-check-cfg=cfg(has_handlers, has_stack_limit, is_unoptimized)");
     println!("cargo::rustc-check-cfg=cfg(has_frame_pointers)");
     let is = |key, value| env::var(key).is_ok_and(|actual| actual == value);
@@ -38,6 +39,7 @@ fn main() -> io::Result<()> {
     };
     let out = PathBuf::from(env::var_os("OUT_DIR").ok_or(io::ErrorKind::NotFound)?);
     println!("cargo::rustc-link-search={}", out.display());
+    fs::write(out.join("derrno-esp.x"), include_str!("derrno-esp.x"))?;
     let script = include_str!("derrno.x.in").replace("${REGION}", region);
     fs::write(out.join("derrno.x"), script)
 }

@@ -10,6 +10,7 @@ mod comparison;
 mod crashes;
 mod defmt;
 pub(crate) mod embassy;
+mod esp32c3;
 mod log;
 mod peer;
 mod ports;
