@@ -121,8 +121,10 @@ final class Exceptions {
         }
         Status own = rule != null ? rule.status : readCode(name, error);
         Status cause = read(error.getCause());
-        if (own != null) { // the client has identified a cause that derrno does not recognize
-            return cause == Status.UNRECOGNIZED ? own : own.joinedWith(cause);
+        if (cause == Status.UNRECOGNIZED) { // a client's own exception has identified its cause
+            return own != null ? own : cause;
+        } else if (own != null) {
+            return own.joinedWith(cause);
         }
         return name.contains("*") ? cause.asOutcome(Doubt.UNKNOWN.bits) : cause;
     }

@@ -52,6 +52,8 @@ class DerrnoTest {
         Status aborted = fromError(new KafkaException("in an error state", cause), Fact.SENT_ONCE);
         assertEquals(Kind.INVALID_ARGUMENT, aborted.kind());
         assertTrue(aborted.isInDoubt());
+        var explained = new InvalidTopicException("a b", new KafkaException("not recognized"));
+        assertEquals(fromError(cause), fromError(explained));
     }
 
     @Test
