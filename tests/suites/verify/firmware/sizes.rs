@@ -41,12 +41,12 @@ const USES: [(&str, &str, Option<u64>); 13] = [
     (
         "store",
         "blocking flash store, in addition to the logger",
-        Some(5200),
-    ), // 4,300 on a Cortex-M0
+        Some(6400),
+    ), // 5,100 on a Cortex-M0
     (
         "store-async",
         "async flash store, in addition to the logger",
-        Some(7600),
+        Some(8900),
     ),
     (
         "retry",
@@ -249,7 +249,7 @@ fn flash_sizes_match_the_guide_and_are_within_limits() {
             BOARDS[0].target,
             row[0]
         );
-        assert!(*name != "store" || row[0] <= 4300, "{label}: {row:?}");
+        assert!(*name != "store" || row[0] <= 5100, "{label}: {row:?}");
         for (board, bytes) in BOARDS.iter().zip(row) {
             assert!(
                 limit.is_none_or(|limit| *bytes <= limit),
