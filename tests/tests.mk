@@ -75,6 +75,7 @@ setup-test: ## install the dependencies of `make test`, so that you can run sing
 setup-verify: setup-test setup-servers ## install the dependencies of `make verify`
 	@$(SETUP) verify $(call build_std,$(CROSS_TARGETS))
 	@$(SETUP) --into $(BUILD)/rust-1.85 oldest-rust
+	@$(SETUP) --into $(FIRMWARE)/lua lua-source
 	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node printers)) \
 		$(TOOLS)/bin/defmt-print $(TOOLS)/bin/flip-link $(MQTT)/upstream.a site $(CLIB)/THIRD-PARTY-LICENSES \
 		$(BUILD)/conda/done $(BUILD)/renode/done

@@ -205,9 +205,6 @@ impl Format for Record {
         if self.site != 0 {
             write!(f, ", from {=u32:#010x}", self.site);
         }
-        for address in self.backtrace.iter() {
-            write!(f, ", maybe from {=u32:#010x}", address);
-        }
         let Firmware { version, image } = self.firmware;
         if version | image != 0 {
             // The image ID is printed like the start of the build ID.

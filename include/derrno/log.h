@@ -33,7 +33,7 @@ extern "C" {
 // The length of the longest text frame, without its terminating NUL.
 #define DERRNO_MAX_TEXT 185
 
-// The maximum number of return addresses in the record of a crash.
+// The maximum number of stack words in one record. A deeper backtrace continues in other records.
 #define DERRNO_MAX_BACKTRACE 12
 
 // One record, encoded for a serial line, a message or a file. Frames are self-delimiting, so they
@@ -175,14 +175,7 @@ static inline void derrno_log_confirm(const struct derrno_frame *frame);
     DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_status code, const uint32_t *args) { \
         derrno_log_at_(code, args, DERRNO_CALL_SITE_()); \
     } \
-    DERRNO_NOINLINE_ uint32_t derrno_log_panic_(uint32_t line, const char *file) { \
-        struct derrno_backtrace_ backtrace; \
-        backtrace.length = 0; \
-        DERRNO_SCAN_CALLERS_(&backtrace); \
-        return derrno_log_exception_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), line, \
-                                     DERRNO_CAST(uint32_t, DERRNO_ADDRESS_(file)), 0, \
-                                     DERRNO_ARCHITECTURE_, &backtrace); \
-    } \
+    DERRNO_DEFINE_PANIC_() \
     typedef char derrno_a_journal_has_1_to_255_slots_[(slots) >= 1 && (slots) <= 255 ? 1 : -1]
 
 // The rest of this file is internal. derrno's wire format specifies the journal and the frame.
@@ -288,16 +281,26 @@ static inline void derrno_log_message_(uint32_t crash, const char *text, size_t 
     derrno_log_unlock_(state);
 }
 
-struct derrno_backtrace_ {
-    size_t length;
-    uint32_t addresses[DERRNO_MAX_BACKTRACE]; // innermost first
+// The lowest tag of a backtrace's entries that hold an address in the code.
+#define DERRNO_TAG_CODE_ 64u
+
+// Defines derrno_log_panic_(). A port that can record a backtrace redefines this macro.
+#define DERRNO_DEFINE_PANIC_() \
+    DERRNO_NOINLINE_ uint32_t derrno_log_panic_(uint32_t line, const char *file) { \
+        return derrno_log_exception_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), line, \
+                                     DERRNO_CAST(uint32_t, DERRNO_ADDRESS_(file)), 0, \
+                                     DERRNO_ARCHITECTURE_, NULL, 0); \
+    }
+
+// The low bits of a crash's identity: whether the linker script lacks the symbols that a backtrace
+// needs, and what the status of a fault means.
+enum {
+    DERRNO_LACKS_SYMBOLS_ = 1,
+    DERRNO_STATUS_UNKNOWN_ = 0,
+    DERRNO_STATUS_CFSR_ = 2,
+    DERRNO_STATUS_MCAUSE_ = 4,
+    DERRNO_STATUS_ZEPHYR_ = 6
 };
-
-// Appends the callers of the current function. A port that can find them redefines this macro.
-#define DERRNO_SCAN_CALLERS_(backtrace) (void)0
-
-// What the status of a fault means.
-enum { DERRNO_STATUS_UNKNOWN_, DERRNO_STATUS_CFSR_, DERRNO_STATUS_MCAUSE_, DERRNO_STATUS_ZEPHYR_ };
 
 #if defined __ARM_ARCH_PROFILE && __ARM_ARCH_PROFILE == 'M'
 #define DERRNO_ARCHITECTURE_ DERRNO_STATUS_CFSR_
@@ -390,31 +393,36 @@ static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
 }
 
 // Logs a crash. `what` is the line, the status or the task, and `origin` is the file name or the
-// link register. Many crashes share one handler, so the first argument is a hash of the callers.
+// link register.
+//
+// The first argument tells crashes apart by `origin` and the stack pointer, which is the first
+// entry. Other entries may be left over from finished calls, and would keep repeats from merging.
+// They count only for a panic, whose site is often a handler that many callers share.
 static inline uint32_t derrno_log_exception_(int32_t native, uint32_t site, uint32_t what,
-                                             uint32_t origin, uint32_t address,
-                                             uint32_t architecture,
-                                             const struct derrno_backtrace_ *backtrace) {
+                                             uint32_t origin, uint32_t address, uint32_t flags,
+                                             const uint32_t *backtrace, size_t length) {
     const uint32_t multiplier = 0x9e3779b1u, hash_mask = ~0xfu;
-    uint32_t args[5], hash = origin * multiplier;
+    const bool is_panic = native == DERRNO_BOOT_PANIC;
+    uint32_t args[5], hash = (is_panic ? origin ^ address : origin) * multiplier;
     size_t i;
-    for (i = 0; i < backtrace->length; i++) hash = (hash ^ backtrace->addresses[i]) * multiplier;
+    for (i = 0; i < length && i < DERRNO_MAX_BACKTRACE; i++)
+        if (i == 0 || (is_panic && backtrace[i] >> 20 >= DERRNO_TAG_CODE_))
+            hash = (hash ^ backtrace[i]) * multiplier;
     args[0] = DERRNO_UNSIGNED_ARGS_(native == DERRNO_BOOT_WATCHDOG ? 3 : 4);
-    args[1] = (hash & hash_mask) | architecture << 1;
+    args[1] = (hash & hash_mask) | flags;
     args[2] = what;
     args[3] = origin;
     args[4] = address;
-    return derrno_log_crash_(native, site, args, backtrace->addresses, backtrace->length);
+    return derrno_log_crash_(native, site, args, backtrace, length);
 }
 
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address) {
-    const struct derrno_backtrace_ none = {0, {0}};
-    derrno_log_exception_(DERRNO_BOOT_FAULT, pc, status, lr, address, DERRNO_ARCHITECTURE_, &none);
+    derrno_log_exception_(DERRNO_BOOT_FAULT, pc, status, lr, address, DERRNO_ARCHITECTURE_, NULL,
+                          0);
 }
 
 static inline void derrno_log_watchdog(uint32_t pc, uint32_t task) {
-    const struct derrno_backtrace_ none = {0, {0}};
-    derrno_log_exception_(DERRNO_BOOT_WATCHDOG, pc, task, 0, 0, DERRNO_ARCHITECTURE_, &none);
+    derrno_log_exception_(DERRNO_BOOT_WATCHDOG, pc, task, 0, 0, DERRNO_ARCHITECTURE_, NULL, 0);
 }
 
 static inline bool derrno_log_peek(struct derrno_frame *frame) {

@@ -54,7 +54,8 @@ pub fn accounts_for_every_event(board: &Board) {
 /// reported.
 pub fn reports_every_crash(board: &Board) {
     let program = board.build_one("crash");
-    let (elf, records) = (Elf::read(&program), records(&board.run(&program).serial));
+    let (elf, mut records) = (Elf::read(&program), records(&board.run(&program).serial));
+    records.retain(|record| !record.is_attachment());
     let actual: Vec<_> = records
         .iter()
         .map(|record| (record.status, record.count, record.boot, record.last_boot))

@@ -57,10 +57,9 @@ impl Random {
             record.firmware = Firmware { version, image };
         }
         if self.below(4) == 0 {
-            let base = self.number();
             record.is_fatal = true;
-            let addresses: Vec<_> = (0..self.below(15)).map(|_| base ^ self.number()).collect();
-            record.backtrace = Backtrace::new(&addresses);
+            let entries: Vec<_> = (0..self.below(15)).map(|_| self.number()).collect();
+            record.backtrace = Backtrace::new(&entries);
         }
         let args: Vec<_> = (0..self.below(5)).map(|_| self.number()).collect();
         Record {

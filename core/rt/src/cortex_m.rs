@@ -1,7 +1,7 @@
 //! The fault handler for Cortex-M.
 
 use crate::Fault;
-use crate::stack::{LAYOUT, read, return_slot, stack};
+use crate::stack::{LAYOUT, here, read, return_slot};
 
 const CFSR: u32 = 0xe000_ed28;
 const MMFAR: u32 = 0xe000_ed34;
@@ -24,8 +24,12 @@ const HAS_NO_FPU_FRAME: u32 = 1 << 4;
 // The frame that the processor pushes when it takes an exception, in bytes.
 const LR_OFFSET: u32 = 20;
 const PC_OFFSET: u32 = 24;
+const XPSR_OFFSET: u32 = 28;
 const FRAME_SIZE: u32 = 32;
 const FPU_FRAME_SIZE: u32 = 72;
+
+/// The bit of the stacked xPSR that is set if the processor has added a word to align the frame.
+const FRAME_IS_PADDED: u32 = 1 << 9;
 
 /// The size of `vpush {d8-d15}`.
 const LARGEST_PUSH: u32 = 64;
@@ -58,9 +62,7 @@ pub unsafe fn fault(sp: u32, exc_return: u32, r7: u32) -> Fault {
         // A task's stack may be in a lower bank of RAM.
         is_full &= exc_return & USED_PROCESS_STACK == 0;
     }
-    let mut frame_size = FRAME_SIZE;
     if cfg!(target_abi = "eabihf") && exc_return & HAS_NO_FPU_FRAME == 0 {
-        frame_size += FPU_FRAME_SIZE;
         // SAFETY: this only keeps the FPU from saving its registers to a stack that may be full.
         // They are never restored.
         unsafe { FPCCR.write_volatile(FPCCR.read_volatile() & !LSPACT) };
@@ -68,13 +70,36 @@ pub unsafe fn fault(sp: u32, exc_return: u32, r7: u32) -> Fault {
     fault.is_stack_overflow = is_full || fault.status & STACKING_FAILED != 0;
     fault.stack.fp = r7;
     if is_full && sp < bottom {
-        fault.stack.sp = LAYOUT.stack_bottom;
+        (fault.stack.sp, fault.stack.lacks_pc) = (LAYOUT.stack_bottom, true);
     } else if fault.status & STACKING_FAILED == 0 {
         // SAFETY: the processor has just pushed the frame.
-        (fault.pc, fault.lr) = unsafe { (read(sp + PC_OFFSET), read(sp + LR_OFFSET)) };
-        fault.stack.sp = sp.wrapping_add(frame_size);
+        unsafe { read_frame(&mut fault, sp, exc_return) };
     }
     fault
+}
+
+/// Takes the registers of the interrupted code from an exception frame.
+///
+/// # Safety
+///
+/// The processor must have pushed a frame at `sp`.
+#[inline(always)]
+unsafe fn read_frame(fault: &mut Fault, sp: u32, exc_return: u32) {
+    let mut size = FRAME_SIZE;
+    if cfg!(target_has_atomic = "32") && exc_return & HAS_NO_FPU_FRAME == 0 {
+        size += FPU_FRAME_SIZE;
+    }
+    // SAFETY: the words are part of the frame.
+    unsafe {
+        (fault.pc, fault.lr) = (read(sp + PC_OFFSET), read(sp + LR_OFFSET));
+        if read(sp + XPSR_OFFSET) & FRAME_IS_PADDED != 0 {
+            size += 4;
+        }
+    }
+    // A stack below the main one belongs to a task, and may not be followed by readable memory.
+    if sp >= LAYOUT.stack_bottom {
+        fault.stack.sp = sp.wrapping_add(size);
+    }
 }
 
 /// Describes the code that the current interrupt has interrupted, by following the frame pointers
@@ -83,7 +108,7 @@ pub unsafe fn fault(sp: u32, exc_return: u32, r7: u32) -> Fault {
 #[must_use]
 pub fn interrupted() -> Fault {
     let mut fault = Fault::default();
-    let stack = stack();
+    let (_, stack) = here();
     let (mut floor, mut fp) = (stack.sp, stack.fp);
     if floor < LAYOUT.stack_bottom {
         return fault; // a task with a stack of its own
@@ -104,9 +129,9 @@ pub fn interrupted() -> Fault {
                 if link & USED_PROCESS_STACK != 0 {
                     core::arch::asm!("mrs {}, PSP", out(reg) sp, options(nomem, nostack));
                 }
-                (fault.pc, fault.lr) = (read(sp + PC_OFFSET), read(sp + LR_OFFSET));
+                read_frame(&mut fault, sp, link);
             }
-            (fault.stack.sp, fault.stack.fp) = (sp + FRAME_SIZE, fp);
+            fault.stack.fp = fp;
             break;
         }
     }

@@ -17,15 +17,22 @@ mod stack;
 mod stack {
     use crate::{Fault, Stack};
 
-    /// Returns zeros, because the stack cannot be read on this target.
+    /// Returns a call site and no stack, because the stack cannot be read on this target.
+    #[inline(always)]
     #[must_use]
-    pub fn stack() -> Stack {
-        Stack::default()
+    pub fn here() -> (u32, Stack) {
+        (crate::site::<0>(), Stack::default())
     }
 
-    /// Finds no return addresses on this target.
-    pub fn callers(_: Stack, _found: &mut [u32]) -> (usize, bool) {
-        (0, false)
+    /// Records nothing on this target.
+    pub fn capture(_: &Stack, _entries: &mut [u32]) -> usize {
+        0
+    }
+
+    /// Returns `false`, because this target needs no symbols.
+    #[must_use]
+    pub fn lacks_symbols() -> bool {
+        false
     }
 
     /// Returns zeros, because there are no interrupts on this target.
@@ -45,12 +52,10 @@ mod stack {
 pub use cortex_m::{HAS_STACK_LIMIT, fault, interrupted};
 pub use image::image_id;
 #[cfg(all(has_handlers, target_arch = "riscv32"))]
-pub use riscv::{fault, interrupted};
-#[cfg(has_handlers)]
-pub use stack::HAS_FRAME_POINTERS;
+pub use riscv::{TRAP, fault, interrupted};
 #[cfg(not(has_handlers))]
 pub use stack::interrupted;
-pub use stack::{callers, stack};
+pub use stack::{capture, here, lacks_symbols};
 
 unsafe extern "Rust" {
     /// Logs an event to the application's journal. `place` holds the domain in its low 16 bits and
@@ -98,13 +103,34 @@ pub fn site<const LINE: u32>() -> u32 {
 /// The size in bytes of the stack on which a fault is logged.
 pub const CRASH_STACK: usize = if cfg!(is_unoptimized) { 4096 } else { 768 };
 
-/// Where the search for return addresses starts.
+/// Whether the program was compiled with frame pointers.
+pub const HAS_FRAME_POINTERS: bool = cfg!(has_frame_pointers);
+
+/// The number of entries to keep of a stack. With frame pointers, most callers take only one.
+pub const BACKTRACE_WORDS: usize = if HAS_FRAME_POINTERS { 28 } else { 44 };
+
+// The tags of the entries in a backtrace, to which the gap is added; see WIRE.md.
+const TAG_SHIFT: u32 = 20;
+const CODE: u32 = 64;
+const LINK: u32 = 128;
+
+/// Returns whether an entry is a return address that a frame pointer leads to, or, with `or_stale`,
+/// any return address.
+#[inline(always)]
+#[must_use]
+pub fn is_caller(entry: u32, or_stale: bool) -> bool {
+    entry >> TAG_SHIFT >= if or_stale { CODE } else { LINK }
+}
+
+/// The registers from which a stack is unwound.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Stack {
-    /// The stack pointer.
+    /// The stack pointer, or 0 if it is not known.
     pub sp: u32,
     /// The register that holds the frame pointer, if there is one.
     pub fp: u32,
+    /// Whether the program counter was lost, so that only frame pointers can lead to callers.
+    pub lacks_pc: bool,
 }
 
 /// What the processor reports about a fault or an interrupt. Values that are not known are 0.

@@ -1,18 +1,31 @@
-//! Finds return addresses on the main stack, without unwinding tables.
+//! Records the words of the main stack that the host needs to unwind it. WIRE.md specifies the
+//! entries.
 
 use core::arch::{asm, global_asm};
 
-use crate::Stack;
+use crate::{CODE, HAS_FRAME_POINTERS, LINK, Stack, TAG_SHIFT};
 
-/// Whether the program was compiled with frame pointers.
-pub const HAS_FRAME_POINTERS: bool = cfg!(has_frame_pointers);
+const IS_ARM: bool = cfg!(target_arch = "arm");
+
+const DATA: u32 = 8;
+const MAX_GAP: u32 = 55;
+
+// Markers.
+const INTERRUPTED: u32 = 1;
+const OUTER: u32 = 3;
+const FRAME_POINTER: u32 = 4;
+const SKIP: u32 = 6;
+
+/// The number of words to keep from an interrupted function before following the frame pointers. It
+/// may have no frame yet, or be written in C.
+const UNLINKED_WORDS: u32 = 8;
 
 /// The distance from a frame pointer to the saved return address, which directly follows the saved
 /// frame pointer of the caller.
-pub(crate) const RETURN_OFFSET: i32 = if cfg!(target_arch = "arm") { 4 } else { -4 };
+const RETURN_OFFSET: i32 = if IS_ARM { 4 } else { -4 };
 
 /// Addresses from the linker script of `cortex-m-rt` or `riscv-rt`. With another script, those
-/// that it does not define are 0, and nothing is scanned.
+/// that it does not define are 0, and nothing is recorded.
 #[repr(C)]
 pub(crate) struct Layout {
     code_start: u32,
@@ -48,20 +61,34 @@ unsafe extern "C" {
     pub(crate) safe static LAYOUT: Layout;
 }
 
-/// Returns the caller's stack. Pass the result directly to a function, so that the compiler has set
-/// up the caller's frame by then.
+/// Returns whether the linker script does not say where the code and the stack are.
+#[inline]
+#[must_use]
+pub fn lacks_symbols() -> bool {
+    LAYOUT.code_end == 0 || LAYOUT.stack_bottom == 0 || LAYOUT.stack_top == 0
+}
+
+/// Returns the address of an instruction in the caller, and the caller's stack at that instruction.
 #[inline(always)]
 #[must_use]
-pub fn stack() -> Stack {
-    let (sp, fp);
-    // SAFETY: the instructions only write the output registers.
+pub fn here() -> (u32, Stack) {
+    let (pc, sp, fp);
+    // SAFETY: the instructions only write the output registers and the flags. Naming the link
+    // register makes the compiler save it, and set up the frame, before them.
     unsafe {
         #[cfg(target_arch = "arm")]
-        asm!("mov {}, sp", "mov {}, r7", out(reg) sp, out(reg) fp, options(preserves_flags));
+        asm!(
+            "mov {0}, pc", "subs {0}, #4", "mov {1}, sp", "mov {2}, r7",
+            out(reg) pc, out(reg) sp, out(reg) fp, out("lr") _,
+        );
         #[cfg(target_arch = "riscv32")]
-        asm!("mv {}, sp", "mv {}, s0", out(reg) sp, out(reg) fp, options(preserves_flags));
+        asm!(
+            "auipc {0}, 0", "mv {1}, sp", "mv {2}, s0",
+            out(reg) pc, out(reg) sp, out(reg) fp, out("ra") _,
+        );
     }
-    Stack { sp, fp }
+    let lacks_pc = false;
+    (pc, Stack { sp, fp, lacks_pc })
 }
 
 /// Reads a word in assembly, because Rust may not read uninitialized or borrowed memory.
@@ -82,16 +109,28 @@ pub(crate) unsafe fn read(address: u32) -> u32 {
     word
 }
 
+fn is_in_code(address: u32) -> bool {
+    address > LAYOUT.code_start + 4 && address <= LAYOUT.code_end
+}
+
+fn is_exc_return(word: u32) -> bool {
+    IS_ARM && word | 0x5d == 0xffff_fffd
+}
+
+/// A stacked xPSR has the Thumb bit, and no reserved bit.
+fn is_xpsr(word: u32) -> bool {
+    IS_ARM && word >> 20 & 0x1f == 0x10
+}
+
 fn is_return_address(word: u32) -> bool {
-    let is_thumb = cfg!(target_arch = "arm");
     let next = word & !1;
-    if (word != next) != is_thumb || next <= LAYOUT.code_start + 4 || next > LAYOUT.code_end {
+    if (word != next) != IS_ARM || !is_in_code(next) {
         return false;
     }
     // SAFETY: the four bytes are aligned, not at address 0, and part of the program's code, which
     // is readable and never changes.
     let [first, second] = unsafe { ((next - 4) as *const [u16; 2]).read() };
-    if is_thumb {
+    if IS_ARM {
         (first >> 11 == 0x1e && second & 0xd000 == 0xd000) // BL
             || second >> 7 == 0x8f // BLX
     } else {
@@ -109,35 +148,93 @@ pub(crate) fn return_slot(fp: u32, floor: u32) -> Option<u32> {
     (slot & 3 == 0 && slot > floor && slot < LAYOUT.stack_top).then_some(slot)
 }
 
-/// Fills `found` with return addresses, innermost first. Returns their number, which is 0 if
-/// `stack` is not the main stack, and whether they come from the chain of frame pointers.
-///
-/// Without a usable frame pointer, as in C code that Rust has called, the stack is searched for
-/// every word that could be a return address. Consecutive duplicates are dropped, so that a
-/// recursion does not hide its caller.
-#[inline]
-pub fn callers(stack: Stack, found: &mut [u32]) -> (usize, bool) {
-    let (sp, mut length, mut last) = (stack.sp & !3, 0, 0);
-    if LAYOUT.stack_bottom == 0 || sp < LAYOUT.stack_bottom {
-        return (0, false);
-    }
-    let chain = return_slot(stack.fp, sp).filter(|_| HAS_FRAME_POINTERS);
-    let mut at = chain.unwrap_or(sp);
-    while at < LAYOUT.stack_top && length < found.len() {
-        // SAFETY: the address is aligned and inside the stack.
-        let word = unsafe { read(at) };
-        let is_return = is_return_address(word);
-        if is_return && word != last {
-            (found[length], last) = (word, word);
-            length += 1;
+/// A backtrace under construction.
+struct Writer<'a> {
+    rest: core::slice::IterMut<'a, u32>,
+    /// The address of the last word that was kept.
+    position: u32,
+}
+
+impl Writer<'_> {
+    #[inline(never)]
+    fn append(&mut self, tag: u32, value: u32) {
+        if let Some(entry) = self.rest.next() {
+            *entry = tag << TAG_SHIFT | value >> 1 & ((1 << TAG_SHIFT) - 1);
         }
-        at = match chain {
-            None => at + 4,
-            // The chain ends at the reset handler or at an interrupt handler.
-            Some(_) if !is_return => break,
-            // SAFETY: `at` is above `sp`, so the word before it is inside the stack too.
-            Some(_) => return_slot(unsafe { read(at - 4) }, at).unwrap_or(u32::MAX),
-        };
     }
-    (length, chain.is_some())
+
+    #[inline(never)]
+    fn keep(&mut self, at: u32, tag: u32, value: u32) {
+        let mut gap = at.wrapping_sub(self.position) / 4;
+        if gap > MAX_GAP {
+            self.append(SKIP, at);
+            gap = 0;
+        }
+        self.append(tag + gap, value);
+        self.position = at;
+    }
+}
+
+/// Fills `entries` with a backtrace, and returns its length. Only the main stack is read.
+///
+/// Frame pointers only save space, by passing over the return addresses of finished calls. The
+/// host checks every frame against the program's unwinding tables.
+#[inline]
+pub fn capture(stack: &Stack, entries: &mut [u32]) -> usize {
+    if stack.sp == 0 {
+        return 0;
+    }
+    let capacity = entries.len();
+    let mut out = Writer {
+        rest: entries.iter_mut(),
+        position: stack.sp,
+    };
+    out.append(if stack.lacks_pc { OUTER } else { INTERRUPTED }, stack.sp);
+    let top = if lacks_symbols() { 0 } else { LAYOUT.stack_top };
+    let mut at = stack.sp.max(LAYOUT.stack_bottom) & !3;
+    let follow = |fp, floor| return_slot(fp, floor).filter(|_| HAS_FRAME_POINTERS);
+    let mut link = follow(stack.fp, at);
+    // A function may use a frame pointer to align its variables, even if the others have none.
+    if link.is_none() && (at..=top).contains(&stack.fp) {
+        out.append(FRAME_POINTER, stack.fp);
+    }
+    let mut unlinked = if stack.lacks_pc { 0 } else { UNLINKED_WORDS };
+    while out.rest.len() != 0 {
+        at = link.filter(|_| unlinked == 0).unwrap_or(at);
+        if at >= top {
+            break;
+        }
+        // SAFETY: the addresses are aligned and inside the stack.
+        let (word, next) = unsafe { (read(at), if at + 4 < top { read(at + 4) } else { 0 }) };
+        let is_return = is_return_address(word);
+        if link == Some(at) {
+            out.keep(at, LINK, if is_return { word } else { 0 });
+            // SAFETY: a link is above the bottom of the stack, so the word before it is inside too.
+            link = follow(unsafe { read(at - 4) }, at);
+            // An interrupt handler's frame is followed by that of the interrupted code.
+            unlinked = if is_return { 0 } else { UNLINKED_WORDS };
+            if is_return {
+                at += 4;
+                continue;
+            }
+        }
+        let room = out.rest.len();
+        if is_return {
+            out.keep(at, CODE, word);
+        } else if is_exc_return(word) {
+            out.keep(at, DATA, word << 2 | 2);
+        } else if is_xpsr(next) && word & 1 == 0 && is_in_code(word) {
+            out.keep(at, CODE, word);
+            out.keep(at + 4, DATA, next << 2 | 2);
+        } else if word & 3 == 0
+            && (at + 4..=top).contains(&word)
+            && link != Some(at + 4)
+            && (is_return_address(next) || is_exc_return(next))
+        {
+            out.keep(at, DATA, word);
+        }
+        unlinked = unlinked.saturating_sub((room - out.rest.len()) as u32);
+        at += 4;
+    }
+    capacity - out.rest.len()
 }

@@ -1,53 +1,45 @@
-//! The return addresses in the record of a crash.
+//! The stack words in the record of a crash.
 
 use core::fmt;
 use core::ops::Deref;
 
-/// The maximum number of addresses in a [`Backtrace`].
+/// The maximum number of entries in a [`Backtrace`]. A deeper stack continues in
+/// [attachments](super::Record::backtrace_piece).
 pub const MAX_BACKTRACE: usize = 12;
 
-/// An address takes at most four bytes in a frame if only this many low bits differ from the
-/// previous address.
-const REGION_BITS: u32 = 28;
+/// An entry has 28 bits, so that it takes at most four bytes in a frame.
+const ENTRY_MASK: u32 = (1 << 28) - 1;
 
-/// The number of five-byte addresses that fit in a frame.
-const MAX_SCATTERED: usize = 9;
-
-/// Words from the stack that may be return addresses, innermost first. The host discards those that
-/// do not follow a call instruction. This type dereferences to a slice.
+/// Words from the stack of a crash, with their positions. They are not a list of callers:
+/// `derrno decode` needs the ELF file to unwind them. This type dereferences to a slice of
+/// [entries](super#backtrace).
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Backtrace {
     pub(super) len: usize,
     /// The words after the first `len` are 0.
-    pub(super) addresses: [u32; MAX_BACKTRACE],
+    entries: [u32; MAX_BACKTRACE],
 }
 
 impl Backtrace {
-    /// A backtrace without addresses.
+    /// A backtrace without entries.
     pub const EMPTY: Backtrace = Backtrace {
         len: 0,
-        addresses: [0; MAX_BACKTRACE],
+        entries: [0; MAX_BACKTRACE],
     };
 
-    /// Keeps as many of the first addresses as always fit in a frame: nine, or up to
-    /// [`MAX_BACKTRACE`] while they all lie in one aligned region of 256 MiB.
+    /// Keeps the low 28 bits of the first [`MAX_BACKTRACE`] entries.
     #[must_use]
-    pub fn new(addresses: &[u32]) -> Backtrace {
+    pub fn new(entries: &[u32]) -> Backtrace {
         let mut backtrace = Backtrace::EMPTY;
-        backtrace.fill(addresses.iter().copied());
+        backtrace.fill(entries.iter().copied());
         backtrace
     }
 
     /// Fills an empty backtrace.
     #[inline(always)]
-    pub(super) fn fill(&mut self, addresses: impl Iterator<Item = u32>) {
-        let (mut any, mut all) = (0, u32::MAX);
-        for (target, address) in self.addresses.iter_mut().zip(addresses) {
-            (any, all) = (any | address, all & address);
-            if self.len >= MAX_SCATTERED && (any ^ all) >> REGION_BITS != 0 {
-                break;
-            }
-            *target = address;
+    pub(super) fn fill(&mut self, entries: impl Iterator<Item = u32>) {
+        for (target, entry) in self.entries.iter_mut().zip(entries) {
+            *target = entry & ENTRY_MASK;
             self.len += 1;
         }
     }
@@ -58,7 +50,7 @@ impl Deref for Backtrace {
 
     #[inline]
     fn deref(&self) -> &[u32] {
-        self.addresses.get(..self.len).unwrap_or(&[])
+        self.entries.get(..self.len).unwrap_or(&[])
     }
 }
 

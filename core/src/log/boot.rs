@@ -35,6 +35,14 @@ pub(super) const fn message(index: usize) -> Status {
     Status::from_parts(Domain::BOOT, index as u32 + 1, MESSAGE)
 }
 
+/// The native code of the attachments that continue a crash's backtrace.
+const STACK: i32 = -2;
+
+/// Returns the status of a piece of a backtrace.
+pub(super) const fn stack(index: usize) -> Status {
+    Status::from_parts(Domain::BOOT, index as u32 + 1, STACK)
+}
+
 /// The reason for the last reset. Read it from your microcontroller's reset status register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]

@@ -8,10 +8,9 @@ use core::panic::PanicInfo;
 use core::sync::atomic::AtomicBool;
 use core::sync::atomic::Ordering::Relaxed;
 
-use derrno_rt::{Fault, Stack, stack};
+use derrno_rt::{BACKTRACE_WORDS, Fault, HAS_FRAME_POINTERS, Stack};
 
 use super::args::{Args, PackedArgs};
-use super::backtrace::MAX_BACKTRACE;
 use super::boot;
 
 /// Set while a crash is being logged.
@@ -30,7 +29,7 @@ const ARCHITECTURE: u32 = if cfg!(target_arch = "arm") {
 };
 
 // The first argument of every crash is its identity. WIRE.md specifies it.
-const IS_CHAINED: u32 = 1;
+const LACKS_SYMBOLS: u32 = 1;
 const ARCHITECTURE_SHIFT: u32 = 1;
 const HASH_MASK: u32 = !0xf;
 const HASH_MULTIPLIER: u32 = 0x9e37_79b1;
@@ -92,8 +91,8 @@ fn panic(info: &PanicInfo<'_>) -> u32 {
             file.len() as u32,
         ]
     });
-    let (site, mut args) = (derrno_rt::site::<0>(), Args::new(args).pack());
-    log::<MAX_BACKTRACE>(boot::PANIC.native(), site, &mut args, stack())
+    let ((site, stack), mut args) = (derrno_rt::here(), Args::new(args).pack());
+    log::<BACKTRACE_WORDS>(boot::PANIC.native(), site, &mut args, &stack)
 }
 
 /// Logs a processor fault from your own fault handler, without a backtrace.
@@ -119,14 +118,14 @@ pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
 /// In an interrupt handler, such as the watchdog's early warning, this logs the interrupted
 /// instruction and its callers. In a supervisor task, it logs only `task`.
 ///
-/// On RISC-V, the callers are found only with [`fault_handler!`](crate::fault_handler) and without
+/// On RISC-V, the callers are kept only with [`fault_handler!`](crate::fault_handler) and without
 /// vectored interrupts. A task must not call this function in a critical section there, which would
 /// be mistaken for the handler of the last interrupt.
 #[inline]
 pub fn log_watchdog(task: u32) {
     let hang = derrno_rt::interrupted();
     let mut args = Args::new([0, task, hang.lr]).pack();
-    log::<MAX_BACKTRACE>(boot::WATCHDOG.native(), hang.pc, &mut args, hang.stack);
+    log::<BACKTRACE_WORDS>(boot::WATCHDOG.native(), hang.pc, &mut args, &hang.stack);
 }
 
 /// The body of the fault handler.
@@ -138,24 +137,35 @@ pub fn fault(fault: &Fault) {
         boot::FAULT
     };
     let args = Args::new([0, fault.status, fault.lr, fault.address]);
-    log::<MAX_BACKTRACE>(code.native(), fault.pc, &mut args.pack(), fault.stack);
+    log::<BACKTRACE_WORDS>(code.native(), fault.pc, &mut args.pack(), &fault.stack);
 }
 
 /// Replaces the first argument with the identity of the crash, and logs it. The hash covers that
-/// argument, the link register or the file name, and the callers.
-#[inline(never)] // its buffer must be below `stack`, so that it is not searched
-fn log<const DEPTH: usize>(native: i32, site: u32, args: &mut PackedArgs, stack: Stack) -> u32 {
+/// argument, the link register or the file name, the stack pointer, and the callers.
+#[inline(never)] // its buffer must be below `stack`, so that it is not recorded
+fn log<const WORDS: usize>(native: i32, site: u32, args: &mut PackedArgs, stack: &Stack) -> u32 {
     SKIP_CLOCK.store(CRASHING.load(Relaxed), Relaxed);
     CRASHING.store(true, Relaxed);
-    let mut found = [0; DEPTH];
-    let (length, is_chained) = derrno_rt::callers(stack, &mut found);
+    let mut entries = [0; WORDS];
+    let length = derrno_rt::capture(stack, &mut entries);
+    let entries = entries.get(..length).unwrap_or(&[]);
     let [_, identity, _, origin, _] = args;
     let mix = |hash: u32, word: &u32| (hash ^ word).wrapping_mul(HASH_MULTIPLIER);
-    let hash = found.iter().fold(mix(mix(0, identity), origin), mix);
+    // A word that no frame pointer leads to may be left over from a finished call, and would keep
+    // repeats from merging. That is the lesser evil only for panics, which share their handler.
+    let needs_all = !HAS_FRAME_POINTERS && native == boot::PANIC.native();
+    let callers = entries
+        .iter()
+        .filter(|entry| derrno_rt::is_caller(**entry, needs_all));
+    let hash = callers.fold(mix(mix(mix(0, identity), origin), &stack.sp), mix);
     *identity = hash & HASH_MASK
         | ARCHITECTURE << ARCHITECTURE_SHIFT
-        | if is_chained { IS_CHAINED } else { 0 };
-    let crash = derrno_rt::log_crash(native, site, args, found.get(..length).unwrap_or(&[]));
+        | if derrno_rt::lacks_symbols() {
+            LACKS_SYMBOLS
+        } else {
+            0
+        };
+    let crash = derrno_rt::log_crash(native, site, args, entries);
     CRASHING.store(false, Relaxed);
     crash
 }

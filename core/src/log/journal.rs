@@ -9,9 +9,9 @@ pub(super) mod memory;
 mod tests;
 
 use memory::{
-    ADDRESSES, ARGS, BOOTS, CHECK, COUNT_SHIFT, Checksum, IMAGE, KEY, LAST_TIME, LENGTH,
-    LEVEL_BITS, MAGIC, META, ORDER_SHIFT, PLACE, SITE, TALLY, TIME, VERSION, Word, code_of, copy,
-    is_fatal, key_of, level, place_of,
+    ARGS, BOOTS, CHECK, COUNT_SHIFT, Checksum, ENTRIES, IMAGE, KEY, LAST_TIME, LENGTH, LEVEL_BITS,
+    MAGIC, META, ORDER_SHIFT, PLACE, SITE, TALLY, TIME, VERSION, Word, code_of, copy, is_fatal,
+    key_of, level, place_of,
 };
 pub use memory::{Header, MAX_SLOTS, Memory, Slot};
 
@@ -244,10 +244,10 @@ impl<'a> RawJournal<'a> {
         }
         let is_own = |trace: &&Slot| trace.get(META) == meta && trace.is_intact();
         if let Some(trace) = header.traces.iter().find(is_own) {
-            let addresses = trace.0[ADDRESSES..CHECK].iter().map(Word::get);
+            let entries = trace.0[ENTRIES..CHECK].iter().map(Word::get);
             record
                 .backtrace
-                .fill(addresses.take(trace.get(LENGTH) as usize));
+                .fill(entries.take(trace.get(LENGTH) as usize));
         }
         true
     }

@@ -19,7 +19,7 @@ use crate::vocabulary::Severity;
 ///   arguments of the first event, which of them [varied](Record::varied), and the timestamps of
 ///   the first and last events.
 /// - Every record contains the firmware version and the image ID. At least the three crashes whose
-///   records were created last also keep their backtraces.
+///   records were created last also keep their first callers.
 /// - When every slot is in use, the oldest of the least severe records is dropped. The next record
 ///   that is sent reports how many events were dropped. The count is exact while fewer than
 ///   2<sup>32</sup> events are waiting to be sent, and the records stay in order while fewer than
@@ -101,7 +101,8 @@ impl<'a> Journal<'a> {
         self.write(code, severity, site, &args.pack(), None);
     }
 
-    /// Repairs the journal, and logs a fatal event with a [backtrace](super::Backtrace::new).
+    /// Repairs the journal, and logs a fatal event with up to 60 entries of a
+    /// [backtrace](super#backtrace).
     ///
     /// [`crash_handlers!`](crate::crash_handlers) calls this for you. The result is a handle for
     /// [`log_message`](Self::log_message).

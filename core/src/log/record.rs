@@ -3,6 +3,7 @@
 use super::args::{Args, MAX_ARGS};
 use super::backtrace::{Backtrace, MAX_BACKTRACE};
 use super::boot::{self, PIECE};
+use super::journal::memory::piece_site;
 use super::keep_branch;
 use crate::domain::Domain;
 use crate::status::Status;
@@ -72,7 +73,7 @@ pub struct Record {
     pub firmware: Firmware,
     /// Whether the events were fatal, which a reader cannot look up for a custom code.
     pub is_fatal: bool,
-    /// The backtrace of the first event, if it was a crash.
+    /// The stack of the first event, if it was a crash.
     pub backtrace: Backtrace,
 }
 
@@ -124,7 +125,7 @@ impl Record {
             .wrapping_add(self.count)
     }
 
-    /// Returns whether the record is not an event, but adds data to the earlier record with the
+    /// Returns whether the record is not an event, but adds data to the record with the
     /// same boot and time. Pass it to the [`Tracker`](super::Tracker) like any other, and skip it
     /// if you do not know its code.
     #[must_use]
@@ -141,6 +142,17 @@ impl Record {
         let words: [u32; MAX_ARGS] = (*self.args).try_into().ok()?;
         let bytes = *words.map(u32::to_le_bytes).as_flattened().first_chunk()?;
         (self.status == boot::message(index as usize)).then_some((index as usize, bytes))
+    }
+
+    /// If the record continues the backtrace of `crash`, returns the position of the piece,
+    /// starting at 0. Its entries are its arguments, followed by its own backtrace. The pieces are
+    /// sent before the crash, from the last to the first.
+    #[must_use]
+    pub fn backtrace_piece(&self, crash: &Record) -> Option<usize> {
+        let index = self.status.details().checked_sub(1)? as usize;
+        let site = piece_site(crash.status, crash.site, &crash.args.pack());
+        let is_own = (self.boot, self.time, self.site) == (crash.boot, crash.time, site);
+        (is_own && self.status == boot::stack(index)).then_some(index)
     }
 
     #[inline(always)]
@@ -200,10 +212,8 @@ impl Record {
         for arg in self.args.iter() {
             put(*arg);
         }
-        let mut previous = 0;
-        for address in self.backtrace.iter() {
-            put(address ^ previous);
-            previous = *address;
+        for entry in self.backtrace.iter() {
+            put(*entry);
         }
     }
 
@@ -245,16 +255,15 @@ impl Record {
         record.varied = (shape >> VARIED_SHIFT & EACH_ARG) as u8;
         record.is_fatal = shape & FATAL != 0;
         let (extra, shape) = (shape >> EXTRA_SHIFT, shape & ((1 << EXTRA_SHIFT) - 1));
-        let (mut addresses, mut previous) = ([0; MAX_BACKTRACE], 0);
-        let addresses = addresses.get_mut(..(shape >> BACKTRACE_SHIFT) as usize)?;
-        for address in addresses.iter_mut() {
-            previous ^= next()?;
-            *address = previous;
+        let mut entries = [0; MAX_BACKTRACE];
+        let entries = entries.get_mut(..(shape >> BACKTRACE_SHIFT) as usize)?;
+        for entry in entries.iter_mut() {
+            *entry = next()?;
         }
-        record.backtrace = Backtrace::new(addresses);
+        record.backtrace = Backtrace::new(entries);
         for _ in 0..extra {
             next()?;
         }
-        (record.shape() == shape).then_some(record)
+        (record.shape() == shape && record.backtrace.iter().eq(&*entries)).then_some(record)
     }
 }

@@ -8,11 +8,14 @@
 // reset the processor, as the handlers below do.
 //
 // Backtraces and the detection of a stack overflow need the memory layout in derrno's firmware
-// guide, and these symbols from the linker script. Without them, a crash has no backtrace.
+// guide, and these symbols from the linker script. Without them, `derrno decode` says that they are
+// missing instead of printing a backtrace.
 //
 //     derrno_code_start, derrno_code_end      the program's code
 //     derrno_stack_bottom, derrno_stack_top   the main stack, at the start of RAM
 //     derrno_ram_end                          the end of that RAM, if it also holds task stacks
+//
+// To choose how much of the stack is kept, define DERRNO_BACKTRACE_WORDS as 12, 28, 44 or 60.
 #ifndef DERRNO_PORT_CORTEX_M_H
 #define DERRNO_PORT_CORTEX_M_H
 
@@ -121,9 +124,9 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
 // have their own stack because the main stack may be full. DERRNO_NOW_MS() runs on it too.
 #ifndef DERRNO_CRASH_STACK
 #ifdef __OPTIMIZE__
-#define DERRNO_CRASH_STACK 512
+#define DERRNO_CRASH_STACK (464 + 4 * DERRNO_BACKTRACE_WORDS)
 #else
-#define DERRNO_CRASH_STACK 1024
+#define DERRNO_CRASH_STACK (976 + 4 * DERRNO_BACKTRACE_WORDS)
 #endif
 #endif
 
@@ -134,8 +137,10 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
 #define DERRNO_STACKING_FAILED_ 0x101010u // STKOF, STKERR or MSTKERR
 #define DERRNO_USED_PROCESS_STACK_ 0x04u  // in EXC_RETURN
 #define DERRNO_HAS_NO_FPU_FRAME_ 0x10u    // in EXC_RETURN
+#define DERRNO_FRAME_IS_PADDED_ 0x200u    // in the stacked xPSR
 #define DERRNO_FPU_FRAME_SIZE_ 72u
 #define DERRNO_LARGEST_PUSH_ 64u // vpush {d8-d15}
+#define DERRNO_LARGE_FRAME_ 256u
 
 // An address above the running task's stack, or 0 if none is known.
 #ifndef DERRNO_TASK_STACK_BOUND_
@@ -157,22 +162,64 @@ static inline bool derrno_is_in_code_(uintptr_t address) {
 
 #include <derrno/port/backtrace.h>
 
-// Scans the stack that `sp` points into. It reads only RAM that the linker script has described.
-static inline void derrno_scan_stack_(struct derrno_backtrace_ *backtrace, uint32_t lr,
-                                      uintptr_t sp) {
+// Returns an address above the stack that `sp` points into, or 0 if that is not in the RAM that the
+// linker script has described.
+static inline uintptr_t derrno_stack_end_(uintptr_t sp) {
     uintptr_t end = DERRNO_ADDRESS_(derrno_stack_top);
-    if (sp < DERRNO_ADDRESS_(derrno_stack_bottom)) return;
     if (sp > end) {
         const uintptr_t bound = DERRNO_TASK_STACK_BOUND_();
         end = DERRNO_ADDRESS_(derrno_ram_end);
         if (bound >= sp && bound < end) end = bound;
     }
-    derrno_scan_(backtrace, lr, sp, end);
+    return sp >= DERRNO_ADDRESS_(derrno_stack_bottom) && sp <= end && sp % 4 == 0 ? end : 0;
 }
 
-#undef DERRNO_SCAN_CALLERS_
-#define DERRNO_SCAN_CALLERS_(backtrace) \
-    derrno_scan_stack_(backtrace, 0, DERRNO_ADDRESS_(__builtin_dwarf_cfa()))
+// Records the stack at `sp`, given the frame pointer's register. Returns the flags of the identity.
+static inline uint32_t derrno_capture_(struct derrno_backtrace_ *backtrace, uint32_t marker,
+                                       uintptr_t sp, uintptr_t r7) {
+    const uintptr_t top = DERRNO_ADDRESS_(derrno_stack_top);
+    uintptr_t psp, end, limit;
+    derrno_begin_(backtrace, marker, sp);
+    if (DERRNO_ADDRESS_(derrno_code_end) == 0 || DERRNO_ADDRESS_(derrno_stack_bottom) == 0 ||
+        top == 0 || (sp > top && DERRNO_ADDRESS_(derrno_ram_end) == 0))
+        return DERRNO_STATUS_CFSR_ | DERRNO_LACKS_SYMBOLS_;
+    __asm__ volatile("mrs %0, psp" : "=r"(psp));
+    end = derrno_stack_end_(sp);
+    // A handler may have interrupted a task.
+    limit = end == top && psp > top && marker != DERRNO_MARK_OUTER_ ? derrno_stack_end_(psp) : 0;
+    if (limit == 0) limit = end;
+    if (r7 >= sp && r7 <= limit) derrno_append_(backtrace, DERRNO_MARK_FRAME_POINTER_, r7);
+    derrno_scan_(backtrace, sp, end, r7, limit);
+    if (limit != end) {
+        derrno_move_to_(backtrace, DERRNO_MARK_PROCESS_STACK_, psp);
+        derrno_scan_(backtrace, psp, limit, 0, limit);
+    }
+    return DERRNO_STATUS_CFSR_;
+}
+
+// GCC must not conclude from the body of a naked function that it preserves every register.
+#if __has_attribute(noipa)
+#define DERRNO_NAKED_ __attribute__((naked, noipa))
+#else
+#define DERRNO_NAKED_ __attribute__((naked))
+#endif
+
+// The naked function passes on the caller's r7 and lr, which end at the caller's stack pointer.
+#undef DERRNO_DEFINE_PANIC_
+#define DERRNO_DEFINE_PANIC_() \
+    DERRNO_HANDLER_LINKAGE_ uint32_t derrno_log_caller_(uint32_t, uint32_t, const uint32_t *); \
+    __attribute__((used)) uint32_t derrno_log_caller_(uint32_t line, uint32_t file, \
+                                                      const uint32_t *saved) { \
+        struct derrno_backtrace_ backtrace; \
+        const uint32_t flags = \
+            derrno_capture_(&backtrace, DERRNO_MARK_CALL_, DERRNO_ADDRESS_(saved + 2), saved[0]); \
+        return derrno_log_exception_(DERRNO_BOOT_PANIC, (saved[1] - 2) & ~1u, line, file, 0, \
+                                     flags, backtrace.entries, backtrace.length); \
+    } \
+    DERRNO_NAKED_ uint32_t derrno_log_panic_(__attribute__((unused)) uint32_t line, \
+                                             __attribute__((unused)) const char *file) { \
+        __asm__ volatile("push {r7, lr}\n\tmov r2, sp\n\tbl derrno_log_caller_\n\tpop {r7, pc}"); \
+    }
 
 static inline __attribute__((noreturn)) void derrno_system_reset_(void) {
     __asm__ volatile("dsb" : : : "memory");
@@ -182,13 +229,14 @@ static inline __attribute__((noreturn)) void derrno_system_reset_(void) {
 
 // Logs the exception whose frame is at `sp`, and resets the processor.
 static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uint32_t exc_return,
-                                                               int32_t code) {
+                                                               uintptr_t r7, int32_t code) {
     const struct derrno_exception_frame_ *frame =
         DERRNO_REINTERPRET_(const struct derrno_exception_frame_ *, sp);
     const uintptr_t bottom = DERRNO_ADDRESS_(derrno_stack_bottom);
+    const uintptr_t top = DERRNO_ADDRESS_(derrno_stack_top);
     // A push that faults leaves the stack pointer unchanged, so the frame may still have fit.
     bool is_full = sp + sizeof *frame < bottom + DERRNO_LARGEST_PUSH_;
-    uint32_t pc = 0, lr = 0, status = 0, address = 0;
+    uint32_t pc = 0, lr = 0, status = 0, address = 0, flags;
     struct derrno_backtrace_ backtrace;
 #if __ARM_ARCH_ISA_THUMB == 2
     status = DERRNO_REGISTER_(0xe000ed28u); // CFSR
@@ -203,17 +251,25 @@ static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uin
     DERRNO_REGISTER_(0xe000ef34u) = DERRNO_REGISTER_(0xe000ef34u) & ~1u;
 #endif
     if (is_full || (status & DERRNO_STACKING_FAILED_)) code = DERRNO_BOOT_STACK_OVERFLOW;
-    if (is_full && sp < bottom) {
-        sp = bottom;
-    } else if (!(status & DERRNO_STACKING_FAILED_)) {
+    if ((is_full && sp < bottom) || (status & DERRNO_STACKING_FAILED_)) {
+        // Without the registers, the host can only find the chain that starts at the reset handler,
+        // so this keeps as much of the top of the stack as fits. A single large frame may cover
+        // finished calls that still join that chain, so then it keeps nothing.
+        uintptr_t start = is_full && sp + DERRNO_LARGE_FRAME_ >= bottom ? bottom : top;
+        do {
+            flags = derrno_capture_(&backtrace, DERRNO_MARK_OUTER_, start, 0);
+            start += ((top - start) / 32 + 1) * 4;
+        } while (backtrace.length == DERRNO_BACKTRACE_WORDS && start < top);
+    } else {
         pc = frame->pc;
         lr = frame->lr;
-        sp += sizeof *frame + (exc_return & DERRNO_HAS_NO_FPU_FRAME_ ? 0 : DERRNO_FPU_FRAME_SIZE_);
+        sp += sizeof *frame + (exc_return & DERRNO_HAS_NO_FPU_FRAME_ ? 0 : DERRNO_FPU_FRAME_SIZE_) +
+              (frame->xpsr & DERRNO_FRAME_IS_PADDED_ ? 4 : 0);
+        flags = derrno_capture_(&backtrace, DERRNO_MARK_INTERRUPTED_, sp, r7);
     }
     if (code == DERRNO_BOOT_WATCHDOG) status = address = 0; // the task is not known
-    backtrace.length = 0;
-    derrno_scan_stack_(&backtrace, lr, sp);
-    derrno_log_exception_(code, pc, status, lr, address, DERRNO_STATUS_CFSR_, &backtrace);
+    derrno_log_exception_(code, pc, status, lr, address, flags, backtrace.entries,
+                          backtrace.length);
     derrno_system_reset_();
 }
 
@@ -228,10 +284,11 @@ static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uin
 
 // Moves to the crash stack before anything is pushed, and calls derrno_exception_().
 #define DERRNO_EXCEPTION_HANDLER_(name, code) \
-    DERRNO_HANDLER_LINKAGE_ void derrno_##name##_(uintptr_t sp, uint32_t exc_return); \
+    DERRNO_HANDLER_LINKAGE_ void derrno_##name##_(uintptr_t, uint32_t, uintptr_t); \
     DERRNO_HANDLER_LINKAGE_ void name(void); \
-    __attribute__((used)) void derrno_##name##_(uintptr_t sp, uint32_t exc_return) { \
-        derrno_exception_(sp, exc_return, code); \
+    __attribute__((used)) void derrno_##name##_(uintptr_t sp, uint32_t exc_return, \
+                                                uintptr_t r7) { \
+        derrno_exception_(sp, exc_return, r7, code); \
     } \
     __attribute__((naked)) void name(void) { \
         __asm__ volatile( \
@@ -246,6 +303,7 @@ static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uin
             "mrs r0, psp\n" \
             "1:\t" DERRNO_CLEAR_STACK_LIMIT_ "ldr r2, 2f\n\t" \
             "mov sp, r2\n\t" \
+            "mov r2, r7\n\t" \
             "bl derrno_" #name "_\n\t" \
             ".balign 4\n" \
             "2:\t.word derrno_crash_stack_ + " DERRNO_QUOTE_VALUE_(DERRNO_CRASH_STACK)); \

@@ -73,14 +73,24 @@ static inline void derrno_freertos_sleep_ms_(uint32_t ms) {
 // resets the processor.
 #define DERRNO_STACK_OVERFLOW_HANDLER(name) \
     void name(TaskHandle_t task, char *task_name) { \
-        uintptr_t sp; \
-        (void)task; \
         (void)task_name; \
-        __asm__ volatile("mrs %0, psp" : "=r"(sp)); \
-        derrno_exception_(sp, DERRNO_USED_PROCESS_STACK_ | DERRNO_HAS_NO_FPU_FRAME_, \
-                          DERRNO_BOOT_STACK_OVERFLOW); \
+        derrno_task_overflow_(DERRNO_ADDRESS_(task)); \
     } \
     struct derrno_semicolon_
+
+// The kernel has just saved the task's registers below its exception frame, and the first word of
+// the control block points to them. Their size shows whether the task uses the FPU.
+static inline __attribute__((noreturn)) void derrno_task_overflow_(uintptr_t task) {
+    const uintptr_t saved = derrno_word_at_(task), r4_to_r11 = 32, s16_to_s31 = 64, r7 = 12;
+    uintptr_t sp;
+    bool has_fpu_frame;
+    __asm__ volatile("mrs %0, psp" : "=r"(sp));
+    has_fpu_frame = sp - saved - r4_to_r11 - s16_to_s31 < r4_to_r11;
+    derrno_exception_(sp,
+                      DERRNO_USED_PROCESS_STACK_ | (has_fpu_frame ? 0 : DERRNO_HAS_NO_FPU_FRAME_),
+                      sp - saved == r4_to_r11 ? derrno_word_at_(saved + r7) : 0,
+                      DERRNO_BOOT_STACK_OVERFLOW);
+}
 #endif
 
 // The default implementation hashes the uptime. Devices that boot together and fail in the same

@@ -67,16 +67,18 @@ static inline int32_t derrno_reset_reason(void) {
 // then reboots, or halts if CONFIG_REBOOT is not set.
 //
 // Addresses are recorded on 32-bit Arm and RISC-V. A crash in a thread also has a backtrace on
-// Cortex-M and RISC-V, if CONFIG_THREAD_STACK_INFO is set. Set CONFIG_HW_STACK_PROTECTION too,
-// because the thread stacks share the .noinit section with the journal.
+// RISC-V, and on Cortex-M without CONFIG_FPU, if CONFIG_THREAD_STACK_INFO is set and the code has
+// no frame pointers. Set CONFIG_HW_STACK_PROTECTION too, because the thread stacks share the
+// .noinit section with the journal.
 #define DERRNO_FAULT_HANDLER(name) \
     void name(unsigned int reason, const struct arch_esf *esf) { \
         derrno_zephyr_fatal_(reason, esf); \
     } \
     struct derrno_semicolon_
 
-#if defined CONFIG_THREAD_STACK_INFO && \
-    (defined CONFIG_CPU_CORTEX_M || (defined CONFIG_RISCV && !defined CONFIG_64BIT))
+// With an FPU, `esf` does not show how large the exception frame is.
+#if defined CONFIG_THREAD_STACK_INFO && ((defined CONFIG_CPU_CORTEX_M && !defined CONFIG_FPU) || \
+                                         (defined CONFIG_RISCV && !defined CONFIG_64BIT))
 #define DERRNO_ZEPHYR_HAS_BACKTRACE_
 
 static inline bool derrno_is_in_code_(uintptr_t address) {
@@ -86,23 +88,25 @@ static inline bool derrno_is_in_code_(uintptr_t address) {
 
 #include <derrno/port/backtrace.h>
 
-// Scans the current thread's stack, unless the crash occurred on another stack.
-static inline void derrno_zephyr_scan_(struct derrno_backtrace_ *backtrace,
-                                       const struct arch_esf *esf, uint32_t lr, bool overflowed) {
+// Records the current thread's stack, unless the crash occurred on another stack.
+static inline void derrno_zephyr_capture_(struct derrno_backtrace_ *backtrace,
+                                          const struct arch_esf *esf) {
     const struct k_thread *thread = k_current_get();
-    uintptr_t sp;
+    uintptr_t sp, end;
     if (!thread) return;
 #ifdef CONFIG_CPU_CORTEX_M
-    // `esf` is a copy. The low bits of xPSR are the number of the interrupted exception.
-    if (!overflowed && (esf->basic.xpsr & 0x1ffu) != 0) return;
+    // `esf` is a copy. The low bits of xPSR are the number of the interrupted exception, and bit 9
+    // is set if the frame is padded.
+    if ((esf->basic.xpsr & 0x1ffu) != 0) return;
     __asm__ volatile("mrs %0, psp" : "=r"(sp));
-    sp += sizeof esf->basic;
+    sp += sizeof esf->basic + (esf->basic.xpsr & 0x200u ? 4 : 0);
 #else
     sp = DERRNO_ADDRESS_(esf + 1);
 #endif
-    if (overflowed && sp < thread->stack_info.start) sp = thread->stack_info.start;
-    if (sp >= thread->stack_info.start)
-        derrno_scan_(backtrace, lr, sp, thread->stack_info.start + thread->stack_info.size);
+    end = thread->stack_info.start + thread->stack_info.size;
+    if (sp < thread->stack_info.start || sp > end) return;
+    derrno_begin_(backtrace, DERRNO_MARK_INTERRUPTED_, sp);
+    derrno_scan_(backtrace, sp, end, 0, 0);
 }
 #endif
 
@@ -129,30 +133,35 @@ static inline void derrno_zephyr_fatal_(unsigned int reason, const struct arch_e
     const bool is_panic = reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS;
     const uint32_t cfsr = derrno_zephyr_cfsr_(reason);
     const int32_t code = overflowed ? DERRNO_BOOT_STACK_OVERFLOW : DERRNO_BOOT_FAULT;
-    struct derrno_backtrace_ backtrace = {0, {0}};
+    const uint32_t *entries = NULL;
+    size_t length = 0;
     uint32_t pc = 0, lr = 0;
+#ifdef DERRNO_ZEPHYR_HAS_BACKTRACE_
+    struct derrno_backtrace_ backtrace;
+#endif
     if (esf) {
+        // A panic traps into the kernel, so pc points to the instruction after the call site.
 #if defined CONFIG_ARM
         // After an overflow, the processor may have failed to save the registers.
-        pc = overflowed ? 0 : esf->basic.pc;
+        pc = overflowed ? 0 : esf->basic.pc - (is_panic ? 2 : 0);
         lr = overflowed ? 0 : esf->basic.lr;
 #elif defined CONFIG_RISCV && !defined CONFIG_64BIT
-        pc = esf->mepc;
+        pc = esf->mepc - (is_panic ? 4 : 0);
         lr = esf->ra;
 #endif
 #ifdef DERRNO_ZEPHYR_HAS_BACKTRACE_
-        // The arguments of a panic have no room for the link register.
-        if (is_panic && derrno_is_return_address_(lr)) backtrace.addresses[backtrace.length++] = lr;
-        derrno_zephyr_scan_(&backtrace, esf, lr, overflowed);
+        backtrace.length = 0;
+        if (pc != 0 || !overflowed) derrno_zephyr_capture_(&backtrace, esf);
+        entries = backtrace.entries;
+        length = backtrace.length;
 #endif
     }
     if (is_panic) {
-        // These calls trap into the kernel, so pc points to the instruction after the call site.
-        derrno_log_exception_(DERRNO_BOOT_PANIC, pc ? pc - 2 : 0, 0, 0, 0, DERRNO_STATUS_ZEPHYR_,
-                              &backtrace);
+        derrno_log_exception_(DERRNO_BOOT_PANIC, pc, 0, 0, lr, DERRNO_STATUS_ZEPHYR_, entries,
+                              length);
     } else {
         derrno_log_exception_(code, pc, cfsr ? cfsr : reason, lr, 0,
-                              cfsr ? DERRNO_STATUS_CFSR_ : DERRNO_STATUS_ZEPHYR_, &backtrace);
+                              cfsr ? DERRNO_STATUS_CFSR_ : DERRNO_STATUS_ZEPHYR_, entries, length);
     }
 #ifdef CONFIG_REBOOT
     sys_reboot(SYS_REBOOT_WARM);

@@ -68,7 +68,7 @@ static uint32_t next_number(void) {
 }
 
 static void log_event(void) {
-    uint32_t args[5] = {1u + next_byte() % 31}, backtrace[DERRNO_MAX_BACKTRACE + 2];
+    uint32_t args[5] = {1u + next_byte() % 31}, backtrace[64];
     for (int i = 1; args[0] >> i != 0; i++) args[i] = next_number();
     struct derrno_event_ event = {.args = args};
     event.status.table_domain = (uint8_t)(DERRNO_DOMAIN_BOOT + next_number());
@@ -89,12 +89,17 @@ static void log_event(void) {
         c_date(in_c, slots, &event);
         derrno_journal_date(in_rust, slots, &event);
     } else if (event.severity == DERRNO_SEVERITY_FATAL && next_byte() < 128) {
-        kind = CRASH;
-        const size_t length = next_byte() % (DERRNO_MAX_BACKTRACE + 3);
+        const uint8_t choice = next_byte();
+        const size_t length = choice < 192 ? choice % (DERRNO_MAX_BACKTRACE + 1) : choice % 64;
+        size_t pieces = (length + 3) / LOG_STACK_PIECE;
+        if (pieces > LOG_MAX_STACK_PIECES) pieces = LOG_MAX_STACK_PIECES;
+        kind = pieces == 0 ? CRASH : MESSAGE;
         for (size_t i = 0; i < length; i++) backtrace[i] = next_number();
+        events.begun += (uint32_t)pieces;
         last_crash = c_crash(in_c, slots, &event, backtrace, length);
         CHECK(last_crash ==
               derrno_journal_crash(in_rust, slots, &event, length ? backtrace : NULL, length));
+        events.completed += (uint32_t)pieces;
     } else {
         c_log(in_c, slots, &event);
         derrno_journal_log(in_rust, slots, &event);
@@ -202,7 +207,7 @@ static void operate_until_reset(uint8_t choice) {
     memcpy(in_rust, in_c, bytes);
     recover();
     // The old record is evicted before the new one is fully written, so one event may be missing.
-    // A date or a message writes several records, so only the final count is checked for them.
+    // A date or an attachment means several records, so only the final count is checked for them.
     CHECK(events.corrupted || kind == DATE || kind == MESSAGE || kept() == kept_before ||
           kept() == kept_if_completed || kept() + 1 == kept_if_completed);
 }

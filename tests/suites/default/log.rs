@@ -11,13 +11,7 @@ use derrno_tests::random::Random;
 
 fn records() -> impl Iterator<Item = Record> {
     let mut random = Random(37);
-    (0..20_000).map(move |_| random.record()).chain([
-        largest(),
-        Record {
-            backtrace: Backtrace::new(&[u32::MAX, 0].repeat(6)),
-            ..largest()
-        },
-    ])
+    (0..20_000).map(move |_| random.record()).chain([largest()])
 }
 
 fn largest() -> Record {
@@ -38,7 +32,7 @@ fn largest() -> Record {
             image: max,
         },
         is_fatal: true,
-        backtrace: Backtrace::new(&[max, 0xf000_0000].repeat(6)),
+        backtrace: Backtrace::new(&[max; 12]),
         ..record
     }
 }
@@ -69,9 +63,9 @@ fn specified(record: &Record) -> Vec<u8> {
         optional = postcard::to_extend(arg, optional).unwrap();
     }
     field!(16, record.is_fatal, ());
-    for pair in [&[0], &*record.backtrace].concat().windows(2) {
+    for entry in record.backtrace.iter() {
         shape += 1 << 17;
-        optional = postcard::to_extend(&(pair[0] ^ pair[1]), optional).unwrap();
+        optional = postcard::to_extend(entry, optional).unwrap();
     }
     shape |= u32::from(record.args.signed()) << 8 | u32::from(record.varied) << 12;
     let head = postcard::to_extend(
@@ -106,7 +100,7 @@ fn a_record_is_postcard_and_a_frame_is_cobs_with_a_crc() {
         assert_eq!(Record::from_frame(&frame), Ok(record));
         assert_eq!(Record::from_frame(&frame[1..frame.len() - 1]), Ok(record));
     }
-    assert_eq!(largest().to_frame().len(), MAX_FRAME);
+    assert_eq!(largest().to_frame().len(), MAX_FRAME - 1);
 }
 
 #[test]

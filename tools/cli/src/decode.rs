@@ -1,7 +1,6 @@
 //! `derrno decode`: prints the records that a device logged, and reports what was lost.
 
 mod boots;
-mod callers;
 mod code;
 mod cpu;
 mod elf;
@@ -14,10 +13,12 @@ mod interrupt;
 mod print;
 #[cfg(feature = "parquet")]
 mod rows;
+mod stack;
 mod stream;
 #[cfg(test)]
 mod tests;
 mod timeline;
+mod unwind;
 
 use std::fs::File;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Read, Write, stderr, stdout};

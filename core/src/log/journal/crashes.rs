@@ -1,8 +1,12 @@
 //! Logs crashes with their backtraces and messages.
 
-use super::memory::{ADDRESSES, ARGS, CHECK, CRASH, FATAL, KEY, LENGTH, META, TIME};
+use super::memory::{
+    ARGS, CHECK, CRASH, ENTRIES, FATAL, KEY, LENGTH, LEVEL_BITS, LEVEL_MASK, META, ORDER_SHIFT,
+    TIME, TRACES, piece_site,
+};
 use super::{Event, RawJournal};
 use crate::log::args::{Args, MAX_ARGS};
+use crate::log::backtrace::MAX_BACKTRACE;
 use crate::log::boot::{self, MAX_PIECES, PIECE};
 use crate::vocabulary::Severity;
 
@@ -10,49 +14,72 @@ use crate::vocabulary::Severity;
 const CUT_OFF: u8 = 0xff;
 
 impl RawJournal<'_> {
-    /// Logs a fatal event with its backtrace. The journal is repaired first, because the cause of
-    /// the crash may have overwritten it.
+    /// Logs a fatal event with up to 60 entries of its backtrace. The journal is repaired first,
+    /// because the cause of the crash may have overwritten it.
     ///
     /// Returns a handle for [`log_message`](Self::log_message), which is 0 if the crash was merged
     /// into an earlier record.
     #[inline]
     pub fn log_crash(&self, event: &Event, backtrace: &[u32]) -> u32 {
-        let header = self.header;
+        let (lost, no_args) = (boot::JOURNAL_LOST, Args::new([]));
+        let mut other = Event {
+            firmware: event.firmware,
+            ..Event::new(lost, Severity::ERROR, 0, event.time, no_args)
+        };
         // The capacity follows the magic numbers, so it shows whether an overrun went any further.
-        if !self.restore(header.capacity.get() == self.slots.len() as u32) {
-            self.log(&Event {
-                firmware: event.firmware,
-                ..Event::new(
-                    boot::JOURNAL_LOST,
-                    Severity::ERROR,
-                    0,
-                    event.time,
-                    Args::new([]),
-                )
-            });
+        if !self.restore(self.header.capacity.get() == self.slots.len() as u32) {
+            self.log(&other);
         }
-        let meta = self.insert(event, CRASH);
-        if meta == 0 || backtrace.is_empty() {
+        other.site = piece_site(event.code, event.site, &event.args);
+        other.args = Args::new([0; MAX_ARGS]).pack();
+        // The oldest piece is the first to be evicted, and that should be the end of the backtrace.
+        for index in (0..TRACES - 1).rev() {
+            let start = MAX_BACKTRACE + index * (MAX_ARGS + MAX_BACKTRACE);
+            let Some(entries @ [_, ..]) = backtrace.get(start..) else {
+                continue;
+            };
+            let mut entries = entries.iter();
+            for word in &mut other.args[1..] {
+                *word = entries.next().map_or(0, |entry| *entry);
+            }
+            other.code = boot::stack(index);
+            self.insert_traced(&other, FATAL, entries.as_slice());
+        }
+        self.insert_traced(event, CRASH, backtrace)
+    }
+
+    /// Logs an event with the first entries of a backtrace. Returns what `insert` does.
+    #[inline(never)]
+    fn insert_traced(&self, event: &Event, level: u32, entries: &[u32]) -> u32 {
+        let meta = self.insert(event, level);
+        if meta == 0 || entries.is_empty() {
             return meta;
         }
-        // The record that is being sent must not change, so its trace is never replaced.
-        let (mut trace, mut highest) = (&header.traces[0], 0);
-        for other in &header.traces {
-            let age = match other.get(META) {
-                0 => u32::MAX,
-                owner if owner == header.outbox.get(META) => 0,
-                owner => meta.wrapping_sub(owner),
-            };
-            if age > highest {
-                (trace, highest) = (other, age);
+        let now = meta >> ORDER_SHIFT << ORDER_SHIFT;
+        let (mut found, mut lowest) = (None, u32::MAX);
+        for trace in &self.header.traces {
+            let mut owner = trace.get(META);
+            // The record that is being sent must not change, so its trace is never replaced.
+            if owner != 0 && owner == self.header.outbox.get(META) {
+                continue;
+            }
+            if owner == meta || self.slots.iter().all(|slot| slot.get(META) != owner) {
+                owner = 0;
+            }
+            // As for a slot, this ranks by level and then by age.
+            let value = owner.wrapping_sub(now).rotate_right(LEVEL_BITS);
+            if owner & LEVEL_MASK <= level && value < lowest {
+                (found, lowest) = (Some(trace), value);
             }
         }
-        trace.set(META, 0);
-        trace.set(LENGTH, backtrace.len() as u32);
-        for (word, address) in trace.0[ADDRESSES..CHECK].iter().zip(backtrace) {
-            word.set(*address);
+        if let Some(trace) = found {
+            trace.set(META, 0);
+            trace.set(LENGTH, entries.len().min(MAX_BACKTRACE) as u32);
+            for (word, entry) in trace.0[ENTRIES..CHECK].iter().zip(entries) {
+                word.set(*entry);
+            }
+            trace.commit(meta);
         }
-        trace.commit(meta);
         meta
     }
 
@@ -71,8 +98,7 @@ impl RawJournal<'_> {
             Some(end) => (end + 1, 0),
             None => (text.len(), CUT_OFF),
         };
-        // Pieces must be merged exactly when their crashes are, so their site is a hash of what
-        // distinguishes crashes.
+        // This is the `piece_site` of the crash.
         let site = slot.get(KEY) ^ slot.get(ARGS) ^ slot.get(ARGS + 1).rotate_left(u16::BITS);
         let mut event = Event {
             firmware: slot.firmware(),

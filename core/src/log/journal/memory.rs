@@ -2,7 +2,7 @@
 
 use core::sync::atomic::{AtomicU32, Ordering, compiler_fence};
 
-use crate::log::args::MAX_ARGS;
+use crate::log::args::{MAX_ARGS, PackedArgs};
 use crate::log::record::Firmware;
 use crate::status::Status;
 use crate::vocabulary::Severity;
@@ -50,7 +50,7 @@ pub const fn is_fatal(level: u32) -> bool {
 pub(super) const COUNT_SHIFT: u32 = 4;
 
 /// The number of backtraces in a journal.
-const TRACES: usize = 4;
+pub(super) const TRACES: usize = 4;
 
 /// A word of journal memory. It is atomic so that a `static` can hold it without `unsafe`; the
 /// journal's lock provides the synchronization.
@@ -131,7 +131,7 @@ pub struct Header {
     pub(super) seal: Word,
     /// See `ReadGuard`. The journal itself does not use these words.
     pub(super) guard: [Word; 5],
-    /// Each holds the `meta` of a crash, the length of its backtrace, the addresses and a checksum.
+    /// Each holds the `meta` of a record, the length of its backtrace, the entries and a checksum.
     pub(super) traces: [Slot; TRACES],
 }
 
@@ -212,7 +212,7 @@ pub(super) const CHECK: usize = 14;
 
 // The words of a trace between `META` and `CHECK`.
 pub(super) const LENGTH: usize = 1;
-pub(super) const ADDRESSES: usize = 2;
+pub(super) const ENTRIES: usize = 2;
 
 /// The space for one record in a journal: 15 words. Every bit pattern is valid.
 #[derive(Debug)]
@@ -381,6 +381,13 @@ pub(super) fn key_of(place: u32, native: u32, site: u32) -> u32 {
     // The search for a repeated event compares only this word. XOR is its own inverse, so the
     // native code needs no word of its own.
     native ^ place.wrapping_add(site).wrapping_mul(MULTIPLIER)
+}
+
+/// Returns the site of a crash's attachments. They must be merged exactly when their crashes are,
+/// so it is a hash of what distinguishes crashes.
+#[inline(always)]
+pub(in crate::log) fn piece_site(code: Status, site: u32, args: &PackedArgs) -> u32 {
+    key_of(place_of(code), code.native() as u32, site) ^ args[1] ^ args[2].rotate_left(u16::BITS)
 }
 
 /// Packs the domain and the context of a code into one word.

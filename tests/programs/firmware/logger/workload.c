@@ -1,5 +1,5 @@
 // Runs littlefs and newlib until a timer interrupts them, at a different instruction in each boot.
-// ../unwind.py turns the interrupt into a fault.
+// ../unwind/with_gdb.py turns the interrupt into a fault.
 #define DERRNO_NOW_MS() 0u
 #include <derrno/port/cortex_m.h>
 

@@ -59,6 +59,79 @@ fn the_latest_crashes_and_the_one_being_sent_keep_their_backtraces() {
     assert_eq!(kept, [Some(1), None, None, Some(4), Some(5), Some(6)]);
 }
 
+/// Logs a fault whose entries count up from `1000 * site`.
+fn deep_crash(journal: &Journal<'_>, site: u32, len: u32) {
+    let entries = Vec::from_iter(1000 * site..1000 * site + len);
+    journal.log_crash(
+        Status::from_code(boot::FAULT),
+        site,
+        Args::new([]),
+        &entries,
+    );
+}
+
+/// Returns how many entries of each crash have arrived without a gap, and checks their values.
+fn depths(records: &[Record]) -> Vec<u32> {
+    let crashes = records
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.status.is(boot::FAULT));
+    Vec::from_iter(crashes.map(|(at, crash)| {
+        let mut entries = crash.backtrace.to_vec();
+        for piece in records[..at].iter().rev() {
+            if piece.backtrace_piece(crash).map(|index| 12 + 16 * index) == Some(entries.len()) {
+                entries.extend(
+                    piece
+                        .args
+                        .iter()
+                        .chain(&*piece.backtrace)
+                        .filter(|it| **it != 0),
+                );
+            }
+        }
+        let len = entries.len() as u32;
+        assert!(
+            entries
+                .into_iter()
+                .eq(1000 * crash.site..1000 * crash.site + len)
+        );
+        len
+    }))
+}
+
+#[test]
+fn a_backtrace_of_up_to_60_entries_arrives_whole_and_its_repeats_are_merged() {
+    let memory = Memory::<8>::new();
+    for len in 0..70 {
+        let journal = Journal::new(&memory, || 0);
+        (0..3).for_each(|_| deep_crash(&journal, 1, len));
+        journal.log_boot(ResetReason::Unknown, 7);
+        let records = drain(memory.raw());
+        assert_eq!(depths(&records), [len.min(60)]);
+        assert!(
+            records
+                .iter()
+                .all(|record| !record.is_fatal || record.count == 3)
+        );
+    }
+}
+
+#[test]
+fn the_outer_callers_of_a_crash_give_way_to_the_first_callers_of_any_other() {
+    for expected in [
+        &[44][..],
+        &[16, 44],
+        &[16, 16, 32],
+        &[16; 4],
+        &[0, 16, 16, 16, 16],
+    ] {
+        let memory = Memory::<16>::new();
+        let journal = Journal::new(&memory, || 0);
+        (1..=expected.len()).for_each(|site| deep_crash(&journal, site as u32, 44));
+        assert_eq!(depths(&drain(memory.raw())), expected);
+    }
+}
+
 #[test]
 fn a_crash_after_an_overrun_survives_and_the_loss_is_reported() {
     const WORDS: usize = HEADER + 4 * SLOT;

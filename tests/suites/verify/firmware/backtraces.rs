@@ -1,37 +1,106 @@
-//! Compares the backtraces of crashes at random instructions with gdb's.
+//! Compares the backtraces of crashes at random instructions with a shadow call stack and with gdb.
 //!
-//! QEMU counts instructions instead of time, so every run samples the same instructions.
+//! The emulators count instructions instead of time, so every run samples the same instructions.
 
-use std::path::Path;
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::OnceLock;
 
-use derrno::log::MAX_BACKTRACE;
+use derrno::log::Record;
 use derrno_tests::block;
 use derrno_tests::board::{BOARDS, Board};
+use derrno_tests::c::vendor;
 use derrno_tests::cargo::crate_source;
-use derrno_tests::workspace::{root, scratch, stdout, tool};
+use derrno_tests::workspace::{embedded_tools, prepared, root, run, scratch, stdout};
 use serde_json::Value;
 
 use super::c_logger::{link, program, words};
-use super::crashes::{as_recommended, with_debug_info};
+use super::callers::decode;
+use super::crashes::with_debug_info;
 
-const SAMPLES: usize = 100;
-const MAX_FALSE_PERCENT: usize = 2;
-const MIN_SHOWN_PERCENT: usize = 90;
+const PROGRAMS: &str = "tests/programs/firmware/unwind";
+const SHADOW_SAMPLES: usize = 300;
+const GDB_SAMPLES: usize = 50;
+/// The share of the first 12 callers that must be shown: on average for Lua, and in each program.
+const MIN_MEAN_PERCENT: usize = 90;
+const MIN_SHOWN_PERCENT: usize = 75;
 
-/// Numbers of frames.
+/// What is counted of the callers of each crash.
+const DEPTHS: [usize; 2] = [4, 12];
+
 #[derive(Debug, Default)]
 struct Score {
-    /// The callers up to `main`, where gdb normally stops, as far as they fit in a record.
-    real: usize,
-    real_and_shown: usize,
-    unmarked: usize,
-    unmarked_and_false: usize,
-    marked: usize,
-    marked_and_false: usize,
+    /// For each of `DEPTHS`, the numbers of real and of shown callers, up to `main`.
+    counts: [(usize, usize); 2],
+    /// The samples with a false caller.
+    wrong: Vec<String>,
 }
 
-fn compare(name: &str, board: &Board, elf: &Path) -> Score {
+impl Score {
+    /// Each line of `truth` has the site, the number of callers up to `main`, and the return
+    /// addresses. If `is_complete`, it has all of them.
+    fn new(crashes: &[Value], truth: &[&str], is_complete: bool) -> Score {
+        assert_eq!(crashes.len(), truth.len());
+        let mut score = Score::default();
+        for (crash, line) in crashes.iter().zip(truth) {
+            let numbers = line
+                .split(' ')
+                .map(|word| word.parse::<u64>().expect("a number"));
+            let [site, depth, ref real @ ..] = Vec::from_iter(numbers)[..] else {
+                panic!("{line}")
+            };
+            assert_eq!(crash["site"], site);
+            if depth == 0 && !is_complete {
+                continue;
+            }
+            // The address of a caller is the last byte of its call.
+            let frames = crash["backtrace"].as_array().expect("a list").iter();
+            let frames =
+                frames.filter(|frame| frame["inlined"] == false && frame["address"] != site);
+            let shown =
+                Vec::from_iter(frames.filter_map(|frame| Some(frame["address"].as_u64()? + 1)));
+            if !real.starts_with(&shown) && (is_complete || !shown.starts_with(real)) {
+                score
+                    .wrong
+                    .push(format!("at {site:x}: {shown:x?} instead of {real:x?}"));
+            }
+            for (count, limit) in score.counts.iter_mut().zip(DEPTHS) {
+                let limit = limit.min(depth as usize);
+                *count = (count.0 + limit, count.1 + limit.min(shown.len()));
+            }
+        }
+        score
+    }
+
+    /// Returns the shares of the first callers that are shown, in percent.
+    fn percent(&self) -> [usize; 2] {
+        self.counts.map(|(real, shown)| 100 * shown / real)
+    }
+}
+
+/// Returns the scores with the whole backtrace, and with only the 12 words in the crash's record.
+fn against_shadow_stack(elf: &Path, spacing: u32) -> [Score; 2] {
+    let dumps = scratch(&format!("shadow-{:?}", std::thread::current().id()));
+    let dumps = [dumps.join("whole"), dumps.join("short")];
+    let mut python = Command::new(embedded_tools().join("python"));
+    python.arg(root(PROGRAMS).join("shadow.py")).arg(elf);
+    python.args([SHADOW_SAMPLES.to_string(), spacing.to_string()]);
+    let truth = stdout(python.arg(&dumps[0]));
+    let truth = Vec::from_iter(truth.lines());
+
+    let journals = derrno::log::dump::find(&std::fs::read(&dumps[0]).expect("it was written"));
+    let mut records = Vec::from_iter(journals.into_iter().flat_map(|dump| dump.records));
+    records.retain(|record| record.is_fatal && !record.is_attachment());
+    let frames = (0..)
+        .zip(records)
+        .flat_map(|(sequence, record)| Record { sequence, ..record }.to_frame());
+    std::fs::write(&dumps[1], Vec::from_iter(frames)).expect("the directory is writable");
+    [(&dumps[0], &["--ram"][..]), (&dumps[1], &[])]
+        .map(|(log, options)| Score::new(&decode(elf, log, options), &truth, true))
+}
+
+fn against_gdb(board: &Board, elf: &Path) -> Score {
     let serial = scratch("backtraces").join("serial");
     let qemu = format!(
         "{} -display none -monitor none -icount shift=6,sleep=off -S -gdb stdio \
@@ -42,129 +111,133 @@ fn compare(name: &str, board: &Board, elf: &Path) -> Score {
     );
     let mut gdb = Command::new("timeout");
     gdb.args(words("600 gdb-multiarch -q -nx -batch -x"))
-        .args([&root("tests/programs/firmware/unwind.py"), elf])
-        .envs([("QEMU", qemu), ("SAMPLES", SAMPLES.to_string())]);
+        .args([&root(PROGRAMS).join("with_gdb.py"), elf])
+        .envs([("QEMU", qemu), ("SAMPLES", GDB_SAMPLES.to_string())]);
     let truth = stdout(&mut gdb);
     let truth = Vec::from_iter(
         truth
             .lines()
             .filter_map(|line| line.strip_prefix("frames ")),
     );
+    Score::new(&decode(elf, &serial, &[]), &truth, false)
+}
 
-    let mut decode = Command::new(tool());
-    let log = stdout(
-        decode
-            .args(["decode", "--json", "--elf"])
-            .args([elf, &serial]),
-    );
-    let records = log
-        .lines()
-        .map(|line| serde_json::from_str(line).expect("JSON"));
-    let crashes = Vec::from_iter(records.filter(|record: &Value| record["name"] == "FAULT"));
-    assert_eq!(crashes.len(), truth.len(), "{name}");
+/// The builds of the Rust workload.
+fn rust_programs() -> [(&'static str, &'static Board, PathBuf); 4] {
+    // Both RISC-V builds have the same path, and two tests use them.
+    static BUILT: OnceLock<[(&str, &Board, PathBuf); 4]> = OnceLock::new();
+    let build = || {
+        let ([m0, m3, _, riscv], out) = (&BOARDS, scratch("backtraces-rust"));
+        let builds = [
+            ("Cortex-M0", m0, false),
+            ("Cortex-M3", m3, false),
+            ("RISC-V", riscv, false),
+            ("RISC-V with frame pointers", riscv, true),
+        ];
+        builds.map(|(label, board, force_frame_pointers)| {
+            let (elf, copy) = (
+                with_debug_info(board, "workload", force_frame_pointers),
+                out.join(label),
+            );
+            std::fs::copy(elf, &copy).expect("the directory is writable");
+            (label, board, copy)
+        })
+    };
+    BUILT.get_or_init(build).clone()
+}
 
-    let (mut score, mut samples) = (Score::default(), 0);
-    for (crash, line) in crashes.iter().zip(truth) {
-        let numbers = line
-            .split(' ')
-            .map(|word| word.parse::<u64>().expect("a number"));
-        let [site, depth, ref real @ ..] = Vec::from_iter(numbers)[..] else {
-            panic!("{line}")
-        };
-        assert_eq!(crash["site"], site, "{name}");
-        if depth == 0 {
-            continue;
+/// Builds Lua in every configuration, and returns the labels and the programs.
+fn lua_programs() -> Vec<(String, PathBuf)> {
+    let out = prepared("firmware/lua", "setup-verify");
+    let _ = std::fs::remove_dir_all(out.join("vendored"));
+    vendor(&out, "errno --log --port cortex_m");
+    let mut programs = Vec::new();
+    for (compiler, name) in [("gcc", "GCC"), ("clang", "Clang")] {
+        for cpu in [0, 3] {
+            for (level, flags) in [("O0", "-O0"), ("Os", "-Os"), ("lto", "-O2 -flto")] {
+                let elf = out.join(format!("{compiler}-m{cpu}-{level}/lua.elf"));
+                programs.push((format!("Lua, {name}, Cortex-M{cpu}, `{flags}`"), elf));
+            }
         }
-        // Inlined functions repeat an address. That of a caller is the last byte of its call.
-        let frames = crash["backtrace"].as_array().expect("a list").iter();
-        let frames = frames
-            .filter(|frame| frame["address"] != site)
-            .map(|frame| {
-                let address = frame["address"].as_u64().expect("an address");
-                (address + 1, frame["confirmed"] == true)
-            });
-        let mut shown = Vec::from_iter(frames);
-        shown.dedup();
-        for (address, is_confirmed) in &shown {
-            let (all, wrong) = match is_confirmed {
-                true => (&mut score.unmarked, &mut score.unmarked_and_false),
-                false => (&mut score.marked, &mut score.marked_and_false),
-            };
-            *all += 1;
-            *wrong += usize::from(!real.contains(address));
-        }
-        for address in real.iter().take(MAX_BACKTRACE.min(depth as usize)) {
-            score.real += 1;
-            score.real_and_shown += usize::from(shown.iter().any(|frame| frame.0 == *address));
-        }
-        samples += 1;
     }
-    assert_eq!(
-        samples, SAMPLES,
-        "{name}: gdb rarely unwinds as far as main"
+    let mut make = Command::new("make");
+    make.env_remove("MAKEFLAGS")
+        .args(["-s", "-j2", "-C"])
+        .arg(root(PROGRAMS));
+    make.arg(format!("OUT={}", out.display()));
+    run(make.args(programs.iter().map(|(_, elf)| elf)));
+    programs
+}
+
+#[test]
+fn the_callers_are_those_on_a_shadow_stack() {
+    let mut table = String::from(
+        "| program | false callers | % of the first 4 | % of the first 12 | \
+         % of 4, with 12 words | % of 12, with 12 words |\n\
+         | --- | --- | --- | --- | --- | --- |\n",
     );
-    score
+    let lua = lua_programs()
+        .into_iter()
+        .map(|(label, elf)| (label, elf, 3000));
+    let rust = rust_programs().map(|(label, _, elf)| (format!("Rust, {label}"), elf, 300));
+    let (programs, mut failures) = (Vec::from_iter(lua.chain(rust)), Vec::new());
+    let mut lua_shares = Vec::new();
+    let scores = std::thread::scope(|scope| {
+        let threads = Vec::from_iter(
+            programs
+                .iter()
+                .map(|(_, elf, spacing)| scope.spawn(move || against_shadow_stack(elf, *spacing))),
+        );
+        Vec::from_iter(
+            threads
+                .into_iter()
+                .map(|thread| thread.join().expect("no panic")),
+        )
+    });
+    for ((label, ..), [whole, short]) in programs.iter().zip(scores) {
+        let ([first, all], [short_first, short_all]) = (whole.percent(), short.percent());
+        let wrong = whole.wrong.len() + short.wrong.len();
+        writeln!(
+            table,
+            "| {label} | {wrong} | {first} | {all} | {short_first} | {short_all} |"
+        )
+        .expect("a string");
+        lua_shares.extend(label.starts_with("Lua").then_some(all));
+        if wrong != 0 || all < MIN_SHOWN_PERCENT {
+            failures.push((label, whole));
+        }
+    }
+    println!("{table}");
+    assert!(failures.is_empty(), "{failures:#?}");
+    assert!(lua_shares.iter().sum::<usize>() >= MIN_MEAN_PERCENT * lua_shares.len());
+    // Any change to the code changes which instructions are sampled.
+    let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= 8);
+    block::check("docs/FIRMWARE.md", "shadow", &table, near);
 }
 
 #[test]
 fn the_callers_are_those_that_gdb_finds() {
-    let mut table = String::from(
-        "| callers | real | shown | unmarked | of those, false | marked | of those, false |\n\
-         | --- | --- | --- | --- | --- | --- | --- |\n",
+    let littlefs = crate_source("littlefs2-sys", "0.4.0").join("littlefs");
+    let mut flags = words(
+        "-w --specs=nosys.specs -DLFS_NO_MALLOC -DLFS_NO_DEBUG -DLFS_NO_WARN -DLFS_NO_ERROR \
+         -DLFS_NO_ASSERT -I",
     );
-    let mut check = |label: &str, board: &Board, elf: &Path, must_be_complete: bool| {
-        let score = compare(label, board, elf);
-        let is_true = 100 * score.unmarked_and_false <= MAX_FALSE_PERCENT * score.unmarked;
-        let is_complete = 100 * score.real_and_shown >= MIN_SHOWN_PERCENT * score.real
-            && score.marked < score.unmarked;
+    flags.extend(["", "lfs.c", "lfs_util.c"].map(|path| littlefs.join(path).display().to_string()));
+    let out = scratch("backtraces-c");
+    let elf = link(
+        &out,
+        "cortex-m3",
+        &program("workload"),
+        "errno --log",
+        &flags,
+    );
+    for (label, board, elf) in rust_programs().into_iter().chain([("C", &BOARDS[1], elf)]) {
+        let score = against_gdb(board, &elf);
+        println!("{label}: {:?} {score:?}", score.percent());
+        assert!(score.wrong.is_empty(), "{label}: {score:#?}");
         assert!(
-            is_true && (is_complete || !must_be_complete),
+            score.percent()[1] >= MIN_SHOWN_PERCENT,
             "{label}: {score:?}"
         );
-        table += &format!(
-            "| {label} | {} | {} | {} | {} | {} | {} |\n",
-            score.real,
-            score.real_and_shown,
-            score.unmarked,
-            score.unmarked_and_false,
-            score.marked,
-            score.marked_and_false
-        );
-    };
-
-    let [m0, m3, _, riscv] = &BOARDS;
-    for (label, board) in [
-        ("Rust, Cortex-M0", m0),
-        ("Rust, Cortex-M3", m3),
-        ("Rust, RISC-V", riscv),
-    ] {
-        check(label, board, &as_recommended(board, "workload"), true);
     }
-    // Stale addresses take the place of many callers.
-    let elf = with_debug_info(riscv, "workload", false);
-    check("Rust, RISC-V without frame pointers", riscv, &elf, false);
-
-    let littlefs = crate_source("littlefs2-sys", "0.4.0").join("littlefs");
-    for optimization in ["-Os", "-O2 -flto"] {
-        let mut flags = words(&format!(
-            "{optimization} -w --specs=nosys.specs -DLFS_NO_MALLOC -DLFS_NO_DEBUG -DLFS_NO_WARN \
-             -DLFS_NO_ERROR -DLFS_NO_ASSERT -I"
-        ));
-        flags.extend(
-            ["", "lfs.c", "lfs_util.c"].map(|path| littlefs.join(path).display().to_string()),
-        );
-        let out = scratch("backtraces-c");
-        let elf = link(
-            &out,
-            "cortex-m3",
-            &program("workload"),
-            "errno --log",
-            &flags,
-        );
-        check(&format!("C, Cortex-M3, `{optimization}`"), m3, &elf, true);
-    }
-    println!("{table}");
-    // Any change to the code changes which instructions are sampled.
-    let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= 60 + now / 3);
-    block::check("docs/FIRMWARE.md", "gdb", &table, near);
 }

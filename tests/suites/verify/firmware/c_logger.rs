@@ -211,8 +211,9 @@ fn the_cortex_m_port_records_errno_call_sites_faults_and_hangs() {
             "errno --log",
             &words(flags),
         );
-        let records = records(&serial(&elf));
+        let mut records = records(&serial(&elf));
         assert_complete(&records);
+        records.retain(|record| !record.is_attachment());
         // newlib numbers these errors 116 and 128. Without translation, they would be misread as
         // ESTALE and EKEYREVOKED.
         let codes: Vec<_> = records.iter().map(|record| record.status).collect();
@@ -250,7 +251,7 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
     assert_complete(&records);
     let boots = records
         .iter()
-        .filter(|record| record.status.table_domain() == Domain::BOOT);
+        .filter(|record| record.status.table_domain() == Domain::BOOT && !record.is_attachment());
     assert_eq!(
         boots
             .map(|record| (record.boot, record.status.code()))
@@ -397,7 +398,7 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_5_kb() {
     for (system, limit) in [
         ("lwip", 5120),
         ("coap", 6144),
-        ("mqtt", 6144),
+        ("mqtt", 6656),
         ("errno", 8192),
     ] {
         let code = match system {

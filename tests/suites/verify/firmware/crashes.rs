@@ -17,9 +17,9 @@ const CRASHES: [(&str, &[&str], &[&str]); 6] = [
     ("FAULT", &["call_null"], &CALLERS),
     ("FAULT", &["memcpy", "copy_packet"], &CALLERS),
     ("PANIC", &["check_level"], &CALLERS),
-    // A single frame that is larger than the stack is full of stale return addresses.
+    // A single frame that is larger than the stack leaves no room for the processor's registers.
     ("STACK_OVERFLOW", &[], &[]),
-    // Those in the padding of a recursion's frames can crowd out its callers.
+    // A recursion can crowd out its callers.
     ("STACK_OVERFLOW", &["recurse"], &[]),
     ("WATCHDOG", &["hang"], &CALLERS),
 ];
@@ -124,7 +124,7 @@ fn every_failure_in_rust_is_decoded_with_its_cause_version_and_callers() {
         let (_, large_frame) = log.split_once("STACK_OVERFLOW").expect("checked above");
         let is_innermost =
             |line: &str| line.contains("use_large_buffer") || line.contains(CALLERS[0]);
-        assert!(large_frame.lines().take(2).any(is_innermost));
+        assert!(large_frame.lines().take(3).any(is_innermost));
     }
 }
 

@@ -24,11 +24,11 @@ fn a_complete_logger_stays_within_its_flash_limit() {
     let flash = |name| Elf::read(&BOARDS[0].build().join(name)).flash_bytes();
     let bytes = flash("size-logger") - flash("size-nothing");
     println!("a complete logger takes {bytes} bytes");
-    assert!(bytes <= 5 * 1024, "{bytes} bytes");
+    assert!(bytes <= 6 * 1024, "{bytes} bytes");
     // The programs are built with every system, so this fails if logging an errno links in any
     // other table.
     let bytes = flash("size-logger-errno") - flash("size-nothing");
-    assert!(bytes <= 8 * 1024, "{bytes} bytes with errno");
+    assert!(bytes <= 9 * 1024, "{bytes} bytes with errno");
 }
 
 fn costs_in_c() -> BTreeMap<String, Cost> {

@@ -6,6 +6,7 @@
 mod assertions;
 mod backtraces;
 mod c_logger;
+mod callers;
 mod comparison;
 mod crashes;
 mod defmt;

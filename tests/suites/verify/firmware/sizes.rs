@@ -32,7 +32,7 @@ const USES: [(&str, &str, Option<u64>); 13] = [
         "logger",
         "complete logger with crash handlers and lwIP verdicts",
         None,
-    ), // 5 KB on a Cortex-M0
+    ), // 6 KB on a Cortex-M0
     (
         "logger-errno",
         "complete logger with errno verdicts and C library errno translation",

@@ -1,8 +1,12 @@
 //! What the decoder knows about processors: their branch instructions and their fault codes.
 
+mod effect;
+
 use std::ops::Range;
 
 use object::Architecture;
+
+pub(super) use effect::{Effect, Registers, effect};
 
 /// Where a call or a jump goes. `None` means an address in a register.
 pub(super) type Target = Option<u32>;
@@ -158,24 +162,43 @@ pub(super) fn call_before(
     )
 }
 
+/// Returns the branches of a function. Its constants may look like further branches.
+fn branches(
+    architecture: Architecture,
+    function: Range<u32>,
+    read: impl Fn(u32) -> Option<u16>,
+) -> Vec<Branch> {
+    let (mut address, mut found) = (function.start, Vec::new());
+    while address < function.end
+        && let Some((size, branch)) = decode(architecture, address, &read)
+    {
+        found.extend(branch);
+        address = address.saturating_add(size);
+    }
+    found
+}
+
 /// Returns the targets of the jumps that may leave a function, which are its tail calls.
 pub(super) fn exits(
     architecture: Architecture,
     function: Range<u32>,
     read: impl Fn(u32) -> Option<u16>,
 ) -> Vec<Target> {
-    let (mut address, mut found) = (function.start, Vec::new());
-    while address < function.end
-        && let Some((size, branch)) = decode(architecture, address, &read)
-    {
-        if let Some(Branch::Jump(target)) = branch
-            && target.is_none_or(|target| !function.contains(&target))
-        {
-            found.push(target);
-        }
-        address = address.saturating_add(size);
-    }
-    found
+    let exit = |branch| match branch {
+        Branch::Jump(target) if target.is_none_or(|to| !function.contains(&to)) => Some(target),
+        _ => None,
+    };
+    let all = branches(architecture, function.clone(), read);
+    all.into_iter().filter_map(exit).collect()
+}
+
+pub(super) fn makes_calls(
+    architecture: Architecture,
+    function: Range<u32>,
+    read: impl Fn(u32) -> Option<u16>,
+) -> bool {
+    let all = branches(architecture, function, read);
+    all.iter().any(|branch| matches!(branch, Branch::Call(_)))
 }
 
 /// The bits of the Configurable Fault Status Register.

@@ -1,12 +1,15 @@
 //! Resolves addresses and custom codes in one ELF file.
 
+mod code;
 mod dwarf;
+mod frames;
 #[cfg(all(test, target_os = "linux"))]
 mod tests;
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt::{self, Display, Write};
+use std::ops::Bound::{Excluded, Unbounded};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
@@ -18,11 +21,15 @@ use object::SectionKind::{self, Data, ReadOnlyData, ReadOnlyString, Text};
 use object::{Architecture, Object, ObjectSection, ObjectSymbol, SymbolKind};
 use serde_json::{Value, json};
 
-use super::callers::{Call, Link, Program};
-use super::cpu::{self, Target};
+use super::cpu::Target;
+use frames::Frames;
+pub(super) use frames::Saved;
 
 /// The maximum length of a function name, and of a panic's file name, in bytes.
 const MAX_NAME: usize = 1024;
+
+/// A symbol that is further from a function without a size is probably in another section.
+const MAX_UNSIZED_FUNCTION: u64 = 4096;
 
 /// Parts of the paths at which the sources of runtimes and their abort functions are built.
 const RUNTIMES: [&str; 11] = [
@@ -61,8 +68,10 @@ pub(super) struct Frame {
     pub(super) address: u32,
     /// Whether the code belongs to derrno or to the language's runtime.
     pub(super) is_library: bool,
-    /// Whether this is a caller that may have returned before the crash.
-    pub(super) is_unconfirmed: bool,
+    /// Whether an exception interrupted the code here. The frame before it is then the handler.
+    pub(super) is_interrupted: bool,
+    /// Whether the function was inlined into that of the next frame, which has the same address.
+    pub(super) is_inlined: bool,
 }
 
 impl Frame {
@@ -98,7 +107,8 @@ impl Frame {
             "function": self.function,
             "file": self.file,
             "line": self.line,
-            "confirmed": !self.is_unconfirmed,
+            "inlined": self.is_inlined,
+            "interrupted": self.is_interrupted,
         })
     }
 }
@@ -118,6 +128,7 @@ impl Display for Frame {
 pub(super) struct Elf {
     file: object::File<'static>,
     lines: Option<Context<dwarf::Reader>>,
+    frames: Frames,
     /// The size and the symbol of each function, by address.
     functions: BTreeMap<u64, (u64, &'static str)>,
     /// The tail calls of the functions that have been examined, by address.
@@ -135,16 +146,36 @@ impl Elf {
         mut warn: impl FnMut(&str),
     ) -> Elf {
         let thumb_bit = u64::from(file.architecture() == Architecture::Arm);
-        let functions: BTreeMap<_, _> = file
+        let mut functions = BTreeMap::new();
+        let symbols = || {
+            file.symbols()
+                .filter(|symbol| symbol.kind() == SymbolKind::Text)
+        };
+        for symbol in symbols() {
+            let (address, Ok(name)) = (symbol.address() & !thumb_bit, symbol.name()) else {
+                continue;
+            };
+            if symbol.size() > 0 {
+                functions.insert(address, (symbol.size(), name));
+            }
+        }
+        // Assembly code may omit the size. Such a function ends at the next symbol.
+        let labels = file
             .symbols()
-            .filter(|symbol| symbol.kind() == SymbolKind::Text && symbol.size() > 0)
-            .filter_map(|symbol| {
-                Some((
-                    symbol.address() & !thumb_bit,
-                    (symbol.size(), symbol.name().ok()?),
-                ))
-            })
-            .collect();
+            .filter(|it| it.name().is_ok_and(|name| !name.starts_with(['$', '.'])));
+        let labels = BTreeSet::from_iter(labels.map(|symbol| symbol.address() & !thumb_bit));
+        for symbol in symbols().filter(|symbol| symbol.size() == 0 && symbol.is_definition()) {
+            let address = symbol.address() & !thumb_bit;
+            let before = functions.range(..=address).next_back();
+            if before.is_none_or(|(start, (size, _))| address - start >= *size)
+                && let Some(next) = labels.range((Excluded(address), Unbounded)).next()
+                && let Ok(name) = symbol.name()
+                && address != 0
+                && next - address <= MAX_UNSIZED_FUNCTION
+            {
+                functions.insert(address, (next - address, name));
+            }
+        }
         let lines = dwarf::load(&file, functions.contains_key(&0));
         if file.section_by_name(".debug_line").is_none() {
             warn("no debug information; build with `debug = true` or `-g`");
@@ -166,6 +197,7 @@ impl Elf {
             }
         }
         Elf {
+            frames: Frames::load(&file),
             file,
             lines,
             functions,
@@ -241,7 +273,10 @@ impl Elf {
         let outermost = self.frame(address, symbol.or(name), location);
         found
             .into_iter()
-            .map(|(name, location)| self.frame(address, name, location))
+            .map(|(name, location)| Frame {
+                is_inlined: true,
+                ..self.frame(address, name, location)
+            })
             .filter(|frame| !frame.is_library)
             .chain([outermost])
             .collect()
@@ -256,42 +291,8 @@ impl Elf {
             line: line.filter(|line| *line != 0),
             function,
             address,
-            is_unconfirmed: false,
+            ..Frame::default()
         }
-    }
-}
-
-impl Program for Elf {
-    fn function(&self, address: u32) -> Option<u32> {
-        Some(self.symbol(address)?.0.start)
-    }
-
-    fn entry(&self) -> Option<u32> {
-        self.function(self.file.entry() as u32)
-    }
-
-    fn call_before(&self, word: u32) -> Option<Call> {
-        let (address, target) =
-            cpu::call_before(self.file.architecture(), word, |at| self.halfword(at))?;
-        Some(Call { address, target })
-    }
-
-    fn link(&self, call: Call, function: u32) -> Link {
-        let (mut pending, mut seen, mut link) = (vec![call.target], HashSet::new(), Link::None);
-        let mut exits = self.exits.borrow_mut();
-        while let Some(target) = pending.pop() {
-            match target.map(|target| self.symbol(target)) {
-                None => link = Link::Indirect,
-                Some(Some((range, _))) if range.start == function => return Link::Direct,
-                Some(Some((range, _))) if seen.insert(range.start) => {
-                    pending.extend(&*exits.entry(range.start).or_insert_with(|| {
-                        cpu::exits(self.file.architecture(), range, |at| self.halfword(at))
-                    }));
-                }
-                Some(_) => {}
-            }
-        }
-        link
     }
 }
 

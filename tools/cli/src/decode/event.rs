@@ -5,15 +5,15 @@ use std::rc::Rc;
 use derrno::Severity;
 use derrno::codes::boot;
 
-use super::callers::{self, Evidence};
 use super::code::{CodeInfo, Codes, Named};
 use super::cpu::{describe_fault, may_be_deliberate};
 use super::elf::Frame;
 use super::history::Entry;
 use super::images::Images;
+use super::unwind::{Stop, unwind};
 
 // The fields of a crash's first argument; see WIRE.md.
-const IS_CHAINED: u32 = 1;
+const LACKS_SYMBOLS: u32 = 1;
 const ARCHITECTURE_SHIFT: u32 = 1;
 const ARCHITECTURE_MASK: u32 = 7;
 
@@ -28,8 +28,12 @@ pub(super) struct Event {
     pub(super) site: Option<Frame>,
     /// The callers, innermost first.
     pub(super) backtrace: Vec<Frame>,
-    /// The possible return addresses, if there is no ELF file to check them against.
-    pub(super) candidates: Vec<u32>,
+    /// Whether calls may be missing before the first of the callers, because the site was lost.
+    pub(super) lacks_innermost: bool,
+    /// Why the callers end before `main`.
+    pub(super) stop: Option<Stop>,
+    /// The link register of a crash whose callers are not known. It need not be one of them.
+    pub(super) link_register: Option<u32>,
 }
 
 impl Event {
@@ -57,12 +61,15 @@ impl Event {
             fault: None,
             site: frames.next(),
             backtrace: frames.filter(|_| is_fatal).collect(),
-            candidates: record.backtrace.to_vec(),
+            lacks_innermost: false,
+            stop: None,
+            link_register: None,
         };
         let identity = record.args.first().copied().unwrap_or(0);
         let (mut link_register, mut location, mut may_be_panic) = (0, None, false);
+        let mut is_crash = true;
         match (record.status.code(), &record.args[..]) {
-            (boot::WALL_CLOCK, [_]) => {}
+            (boot::WALL_CLOCK, [_]) => is_crash = false,
             (boot::WATCHDOG, &[_, task, link]) => {
                 (event.unnamed, link_register) = (vec![task.into()], link);
             }
@@ -73,6 +80,9 @@ impl Event {
                 };
                 let in_file = elf.and_then(|elf| elf.panic_location(line, name, len));
                 location = Some(in_file.unwrap_or_else(on_line));
+                if name == 0 {
+                    link_register = len;
+                }
             }
             (boot::FAULT | boot::STACK_OVERFLOW, &[_, status, link, address]) => {
                 let architecture = identity >> ARCHITECTURE_SHIFT & ARCHITECTURE_MASK;
@@ -86,25 +96,27 @@ impl Event {
                 let mut rest = &values[..];
                 event.fields = event.code.take_fields(&mut rest, elf);
                 event.unnamed = rest.to_vec();
+                is_crash = false;
             }
         }
-        if let Some(elf) = elf {
-            let evidence = Evidence {
-                site: record.site,
-                link_register,
-                words: &std::mem::take(&mut event.candidates),
-                is_chained: identity & IS_CHAINED != 0,
-            };
-            for caller in callers::find(elf, &evidence) {
-                let frames = elf.frames(caller.address).into_iter();
-                event.backtrace.extend(frames.map(|frame| Frame {
-                    is_unconfirmed: !caller.is_confirmed,
-                    ..frame
-                }));
+        let mut has_callers = false;
+        // A watchdog that is logged by a task has neither a site nor callers.
+        if let Some(elf) = elf.filter(|_| is_crash && (record.site != 0 || !entry.stack.is_empty()))
+        {
+            let found = unwind(elf, record.site, link_register, &entry.stack);
+            for caller in &found.callers {
+                let mut frames = elf.frames(caller.address);
+                frames[0].is_interrupted = caller.is_interrupted;
+                event.backtrace.extend(frames);
             }
-        } else if link_register != 0 && event.candidates.first() != Some(&link_register) {
-            event.candidates.insert(0, link_register);
+            (event.stop, has_callers) = (found.stop, !found.callers.is_empty());
+            event.lacks_innermost =
+                has_callers && record.site == 0 && record.status.is(boot::STACK_OVERFLOW);
         }
+        if is_crash && identity & LACKS_SYMBOLS != 0 {
+            event.stop = Some(Stop::LacksSymbols);
+        }
+        event.link_register = Some(link_register).filter(|link| *link != 0 && !has_callers);
         if let Some(location) = location {
             event.place_panic(location);
         } else if may_be_panic && event.skip_panic_machinery() {
@@ -115,13 +127,15 @@ impl Event {
 
     /// If the site was reached by a panic, moves it to the application's function that panicked.
     fn skip_panic_machinery(&mut self) -> bool {
-        let frames = Vec::from_iter(self.site.iter().chain(&self.backtrace));
-        let is_machinery = |frame: &&Frame| frame.is_panic_machinery() && !frame.is_unconfirmed;
+        // The interrupted code did not cause the crash, even if it was panicking too.
+        let frames = self.site.iter().chain(&self.backtrace);
+        let frames = Vec::from_iter(frames.take_while(|frame| !frame.is_interrupted));
+        let is_machinery = |frame: &&Frame| frame.is_panic_machinery();
         let own = frames
             .iter()
             .rposition(is_machinery)
             .and_then(|last| (last..frames.len()).find(|at| !frames[*at].is_library));
-        match own.filter(|own| self.site.is_some() && !frames[*own].is_unconfirmed) {
+        match own.filter(|_| self.site.is_some()) {
             Some(own) => self.site = self.backtrace.drain(..own).next_back(),
             None => return false,
         }

@@ -33,8 +33,8 @@ struct Key {
     site: Option<Frame>,
     /// The caller of a crash's site. Many assertions can share the function that logs them.
     caller: Option<Frame>,
-    /// The device's hash of the callers, for a crash whose backtrace was dropped. Its site may be a
-    /// panic handler that all assertions share.
+    /// The device's hash of the callers, for a crash whose backtrace does not reach the
+    /// application. Its site may be a panic handler that all assertions share.
     identity: Option<u32>,
 }
 
@@ -85,15 +85,24 @@ pub(super) fn decode(args: &Decode, images: &mut Images) -> Outcome {
 }
 
 /// Returns the innermost place in the application's own code, or else the innermost known place,
-/// and the application's call that led there, if it is confirmed.
+/// and the application's call that led there.
 fn call_site(event: &Event) -> [Option<Frame>; 2] {
-    let frames = || event.site.iter().chain(&event.backtrace);
+    // The code that a crashing handler has interrupted is different each time.
+    let frames = || {
+        let all = event.site.iter().chain(&event.backtrace);
+        all.take_while(|frame| !frame.is_interrupted)
+    };
     let mut own = frames().filter(|frame| frame.file.is_some() && !frame.is_library);
-    let unchecked = event.candidates.first().copied().map(Frame::at);
-    let site = own.next().or(frames().next()).cloned().or(unchecked);
-    let caller = own.next().filter(|frame| !frame.is_unconfirmed).cloned();
-    [site, caller].map(|frame| {
-        let mut frame = frame?;
+    let site = own.next().or(frames().next()).cloned();
+    let places = match event.lacks_innermost {
+        true => [None, site],
+        false => [site, own.next().cloned()],
+    };
+    places.map(|frame| {
+        let mut frame = Frame {
+            is_inlined: false,
+            ..frame?
+        };
         if frame.file.is_some() && frame.line.is_some() {
             // One line can have many addresses.
             frame.address = 0;
@@ -125,8 +134,7 @@ impl<W> Sink for Groups<'_, W> {
         }
         let is_shared = |site: &Frame| site.is_library || site.is_panic_machinery();
         let lacks_callers = matches!(record.status.code(), boot::PANIC | boot::FAULT)
-            && record.backtrace.is_empty()
-            && site.as_ref().is_some_and(is_shared);
+            && site.as_ref().is_none_or(is_shared);
         let key = Key {
             severity: event.severity,
             code: entry.record.status.code(),
@@ -210,7 +218,6 @@ fn write_group(out: &mut impl Write, key: &Key, group: &Group, is_new: bool) -> 
         key.severity, key.label
     )?;
     match &key.site {
-        Some(site) if site.is_unconfirmed => write!(out, " maybe in {site}")?,
         Some(Frame {
             function: Some(function),
             line: None,
@@ -235,7 +242,11 @@ struct Seen<'a>(BTreeMap<Code, HashSet<Option<&'a str>>>);
 
 impl<'a> Seen<'a> {
     fn function(key: &Key) -> Option<&str> {
-        key.site.as_ref()?.function.as_deref()
+        key.site
+            .as_ref()
+            .or(key.caller.as_ref())?
+            .function
+            .as_deref()
     }
 
     fn insert(&mut self, key: &'a Key) {

@@ -29,6 +29,8 @@ pub(super) struct Entry {
     pub(super) unix_time: Option<i64>,
     /// The printable message of a crash.
     pub(super) message: Option<String>,
+    /// The entries of a crash's backtrace, including those of its attachments.
+    pub(super) stack: Vec<u32>,
 }
 
 /// The number of recent records to remember, so that resent records can be recognized as
@@ -119,6 +121,7 @@ impl History {
             image: Some(record.firmware.image).filter(|image| *image != 0),
             unix_time: None,
             message: None,
+            stack: Vec::new(),
         };
         if !record.is_numbered() {
             totals.unnumbered += 1;

@@ -179,16 +179,28 @@ impl<W: Write> Printer<W> {
         }
         writeln!(out)?;
         let indent = INDENT + date.len();
-        for frame in &event.backtrace {
-            let maybe = if frame.is_unconfirmed { "maybe " } else { "" };
-            writeln!(out, "{:indent$}{maybe}from {frame}{}", "", mark(true))?;
+        if event.lacks_innermost {
+            let note = "the innermost calls are not known; these were on the stack";
+            writeln!(out, "{:indent$}({note})", "")?;
         }
-        if !event.candidates.is_empty() {
-            write!(out, "{:indent$}candidates", "")?;
-            for address in &event.candidates {
-                write!(out, " {address:#x}")?;
+        for repeats in event.backtrace.chunk_by(|a, b| a == b) {
+            let frame = &repeats[0];
+            let how = if frame.is_interrupted {
+                "interrupting"
+            } else {
+                "from"
+            };
+            write!(out, "{:indent$}{how} {frame}{}", "", mark(true))?;
+            if repeats.len() > 1 {
+                write!(out, " x{}", repeats.len())?;
             }
             writeln!(out)?;
+        }
+        if let Some(link) = event.link_register {
+            writeln!(out, "{:indent$}link register {link:#010x}", "")?;
+        }
+        if let Some(stop) = event.stop {
+            writeln!(out, "{:indent$}(the backtrace ends: {stop})", "")?;
         }
         Ok(())
     }
@@ -286,7 +298,11 @@ fn write_json(
         ("fault", json!(event.fault)),
         ("crash_message", json!(message)),
         ("backtrace", json!(backtrace)),
-        ("candidates", json!(event.candidates)),
+        (
+            "backtrace_end",
+            json!(event.stop.map(|stop| stop.to_string())),
+        ),
+        ("link_register", json!(event.link_register)),
         ("code", json!(code.label_without_facts)),
         ("domain", json!(code.domain)),
         ("native", json!(code.status.native())),

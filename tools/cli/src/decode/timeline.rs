@@ -11,6 +11,7 @@ use derrno_text::report::printable;
 
 use super::boots::{Boots, MAX_BOOTS, is_reset};
 use super::history::{Entry, History, Totals};
+use super::stack;
 use super::stream::Item;
 
 /// The number of records and texts that are held back. Each record can mention two boots.
@@ -18,6 +19,9 @@ const LOOKAHEAD: usize = MAX_BOOTS / 2;
 
 /// The number of items after a crash among which its message is looked for.
 const MESSAGE_LOOKAHEAD: usize = 256;
+
+/// The number of attachments before a crash among which its backtrace is looked for.
+const MAX_ATTACHMENTS: usize = 8;
 
 /// Stands for the part of a message that was cut off or lost.
 const ELLIPSIS: &str = "...";
@@ -93,6 +97,8 @@ pub(super) struct Timeline {
     replay: Vec<Record>,
     held: VecDeque<Held>,
     message: Message,
+    /// The latest attachments since the last crash.
+    attachments: Vec<Record>,
     /// The boot, the version and the image ID of the last entry that was passed on.
     previous: (Option<u16>, Option<u32>, Option<u32>),
 }
@@ -210,7 +216,7 @@ impl Timeline {
                 break;
             }
             let text = message.add(record);
-            if record.is_attachment() {
+            if record.message_piece().is_some() {
                 pieces.push(record);
             }
             if text.is_some() {
@@ -236,7 +242,14 @@ impl Timeline {
 
     fn release_entry(&mut self, mut entry: Entry, sink: &mut impl Sink) -> io::Result<()> {
         let record = entry.record;
+        if entry.is_restart {
+            self.attachments.clear();
+        }
         if record.is_attachment() {
+            if self.attachments.len() == MAX_ATTACHMENTS {
+                self.attachments.remove(0);
+            }
+            self.attachments.push(record);
             // All that remains of an attachment is what it says about losses.
             entry.record = Record {
                 status: Status::from_code(boot::DROPPED),
@@ -244,10 +257,12 @@ impl Timeline {
                 site: 0,
                 args: Default::default(),
                 is_fatal: false,
+                backtrace: Default::default(),
                 ..record
             };
         } else if record.is_fatal {
             entry.message = self.take_message(&record);
+            entry.stack = stack::entries(&record, &mem::take(&mut self.attachments));
         }
         if !record.is_attachment() || entry.is_restart || entry.missing | record.dropped != 0 {
             let (boot, version, image) = self.previous;

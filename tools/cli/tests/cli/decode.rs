@@ -97,7 +97,7 @@ fn each_record_is_one_line() {
         "     0.002 info    boot:3 RESET_PIN version 7",
         "     0.003 fatal   boot:16 PANIC on line 42",
         "     0.004 fatal   boot:17 FAULT version 8 at 0x00000200: precise bus error, address 0x50000000",
-        "                   candidates 0x301 0x405",
+        "                   link register 0x00000301",
     ];
     assert_eq!((lines, status), (expected.map(str::to_owned).to_vec(), 0));
 }
@@ -134,7 +134,8 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
             "kind": "not_found", "advice": "fix_request", "effect": "not_applied", "severity": "warning",
             "origin": "server", "lost": "nothing", "message": second.status.message(), "listed": true,
             "doubt": null, "facts": null, "utc": null, "version": null, "image": null, "fields": {},
-            "varied": 0, "fault": null, "backtrace": [], "candidates": [], "late": false,
+            "varied": 0, "fault": null, "backtrace": [], "backtrace_end": null, "late": false,
+            "link_register": null,
             "crash_message": null
         })
     );

@@ -95,13 +95,16 @@ fn error(image: u32) -> Record {
     }
 }
 
-fn fault(site: u32, link: u32, candidates: &[u32]) -> Record {
+/// The first entry of a backtrace, for an interrupted instruction and a stack pointer of 0.
+const INTERRUPTED: u32 = 1 << 20;
+
+fn fault(site: u32, link: u32) -> Record {
     Record {
         status: Status::from_code(boot::FAULT),
         site,
         args: Args::new([2, 0, link, 0]),
         is_fatal: true,
-        backtrace: Backtrace::new(candidates),
+        backtrace: Backtrace::new(&[INTERRUPTED]),
         ..error(OLD.image())
     }
 }
@@ -214,28 +217,29 @@ fn an_address_without_a_line_stays_an_address() {
 }
 
 #[test]
-fn a_backtrace_has_only_the_candidates_that_follow_a_call() {
+fn a_link_register_is_a_caller_only_if_the_function_returns_to_it() {
     let (start, after_call) = (OLD.address("start"), OLD.address("call") + 3);
-    let noise = [start | 1, after_call - 1, after_call + 2, 1, u32::MAX];
-    for (record, frames) in [
-        (fault(start, 0xffff_fff9, &noise), 0),
-        (fault(start, after_call, &noise), 1),
-        (fault(start, after_call, &[after_call]), 1),
-        (fault(start, 0, &[1, after_call, after_call]), 1),
-        (fault(after_call - 1, after_call, &[]), 0),
+    // The instruction after the call is `bx lr`.
+    for (site, link, is_caller) in [
+        (after_call - 1, after_call, true),
+        (after_call - 1, after_call - 1, false),
+        (after_call - 1, start | 1, false),
+        (after_call - 1, 0xffff_fff9, false),
+        (0, after_call, false),
     ] {
-        let decoded = decode(Style::Plain, &install(&[&OLD]).1, false, &[record]).unwrap();
+        let log = [fault(site, link)];
+        let decoded = decode(Style::Plain, &install(&[&OLD]).1, false, &log).unwrap();
+        let expected = match is_caller {
+            true => "from caller at /src/pump\\u{1b}.c:8".to_owned(),
+            false => format!("link register {link:#010x}"),
+        };
         let lines: Vec<_> = decoded.output().lines().skip(2).map(str::trim).collect();
-        assert_eq!(
-            lines,
-            vec!["maybe from caller at /src/pump\\u{1b}.c:8"; frames],
-            "{record:?}"
-        );
+        assert_eq!((lines[0], lines.len()), (&*expected, 2), "{log:?}");
     }
 }
 
 #[test]
-fn a_rust_panic_takes_its_function_from_the_backtrace() {
+fn a_rust_panic_takes_its_function_from_its_site() {
     for (line, end) in [
         (8, " 1 in caller at pump\\u{1b}.c:8\n"),
         (3, " 1 at pump\\u{1b}.c:3\n"),
@@ -243,7 +247,7 @@ fn a_rust_panic_takes_its_function_from_the_backtrace() {
         let panic = Record {
             status: Status::from_code(boot::PANIC),
             args: Args::new([0, line, OLD.address("file"), 7]),
-            ..fault(0, 0, &[OLD.address("call") + 3])
+            ..fault(OLD.address("call"), 0)
         };
         let decoded = decode(Style::Plain, &install(&[&OLD]).1, false, &[panic]).unwrap();
         assert!(decoded.output().contains(end), "{}", decoded.output());
@@ -281,13 +285,12 @@ fn a_group_is_new_if_its_function_is_new_but_not_if_its_line_moved() {
         }));
         numbered(&log)
     };
-    // A null call and a fault in code without lines are both attributed to their caller.
-    let crash = |site| vec![fault(site, OLD.address("call") + 3, &[])];
+    let crash = |site| vec![fault(OLD.address(site), 0)];
     let logs = [
         log(1, &OLD, &["start"]),
         log(2, &NEW, &["start", "caller", "call"]),
-        crash(0),
-        crash(OLD.address("raw")),
+        crash("caller"),
+        crash("call"),
     ];
     let (_directory, files) = install(&[&OLD, &NEW]);
     let mut images = Images::open(&files, false).ok().unwrap();
@@ -340,7 +343,7 @@ proptest! {
         for (at, value) in changes {
             *at.get_mut(&mut program.0) = value;
         }
-        records.splice(..0, [error(0), fault(0, OLD.address("call") + 3, &[])]);
+        records.splice(..0, [error(0), fault(OLD.address("call") + 2, OLD.address("call") + 3)]);
         let style = if json { Style::Json } else { Style::Plain };
         decode(style, &install(&[&program]).1, true, &records);
     }

@@ -1,6 +1,6 @@
 //! Runs `core`'s parsing, sorting and formatting, heapless and postcard until a timer interrupts
-//! them, at a different instruction in each boot. ../../../unwind.py turns the interrupt into a
-//! fault.
+//! them, at a different instruction in each boot. ../../../unwind/with_gdb.py turns the interrupt
+//! into a fault.
 
 #![no_std]
 #![no_main]

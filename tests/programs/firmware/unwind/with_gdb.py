@@ -62,7 +62,7 @@ run("target remote | exec " + os.environ["QEMU"])
 is_arm = "arm" in gdb.newest_frame().architecture().name()
 run(f"break *{word(SYSTICK_VECTOR) & ~1 if is_arm else '_start_trap'}")
 unwound, wanted = 0, int(os.environ["SAMPLES"])
-for _ in range(2 * wanted):
+for _ in range(4 * wanted):
     run("continue")  # the program has sent the previous crash by now
     if unwound == wanted:
         break
