@@ -660,7 +660,9 @@ class _Run:
             raise error
         status = self.status
         what = "an earlier call ended in doubt" if error is None else repr(error)
-        message = f"{status}: {status.message}{note}" if status.domain else what + note
+        # A rejection's own advice would ignore the earlier attempt that caused the doubt.
+        advice = status.message if status.in_doubt else "only the last attempt was rejected"
+        message = f"{status}: {advice}{note}" if status.domain else what + note
         if Doubt.UNKNOWN not in doubt:
             message += f". {doubt_message(doubt.value)}"
             if missing := self.request.missing_facts:
