@@ -231,7 +231,10 @@ fn the_callers_are_those_that_gdb_finds() {
         "errno --log",
         &flags,
     );
-    for (label, board, elf) in rust_programs().into_iter().chain([("C", &BOARDS[1], elf)]) {
+    // With frame pointers on RISC-V, gdb skips the caller of `memcpy`, which has no call frame
+    // information, once its epilogue has restored the frame pointer.
+    let [m0, m3, riscv, _] = rust_programs();
+    for (label, board, elf) in [m0, m3, riscv, ("C", &BOARDS[1], elf)] {
         let score = against_gdb(board, &elf);
         println!("{label}: {:?} {score:?}", score.percent());
         assert!(score.wrong.is_empty(), "{label}: {score:#?}");

@@ -369,7 +369,10 @@ impl Unwinder<'_> {
             return Err(Stop::NoRule);
         }
         // A function that never returns may make calls without saving the link register.
-        let has_link = saves_link || teardown.is_some() || !self.elf.makes_calls(pc);
+        let has_link = saves_link
+            || teardown.is_some()
+            || self.elf.has_just_saved_link(rule.start, pc)
+            || !self.elf.makes_calls(pc);
         self.leave(pc, state, has_link)
     }
 

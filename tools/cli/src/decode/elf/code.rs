@@ -106,6 +106,30 @@ impl Elf {
         })
     }
 
+    /// Returns whether the instructions from `start` to `end` store the link register and make no
+    /// call. LLVM describes the stores of a RISC-V prologue only after the last of them.
+    pub(in crate::decode) fn has_just_saved_link(&self, mut start: u32, end: u32) -> bool {
+        let link = self.registers().map_or(0, |registers| 1 << registers.link);
+        let mut stored = 0;
+        while start < end {
+            match self.effect(start) {
+                Some((
+                    size,
+                    Effect::Stack {
+                        is_load: false,
+                        registers,
+                        ..
+                    },
+                )) => {
+                    stored |= registers;
+                    start = start.saturating_add(size);
+                }
+                _ => return false,
+            }
+        }
+        stored & link != 0
+    }
+
     /// If the instruction before `address` may release stack space without returning, returns the
     /// mask of the registers that it loads.
     pub(in crate::decode) fn teardown_before(&self, address: u32) -> Option<u32> {
