@@ -16,7 +16,7 @@ build_std = $$($(CROSS_CARGO) --has $(1) || echo build-std)
 # The setup steps must run in order, and cargo already parallelizes its builds.
 .NOTPARALLEL:
 .DELETE_ON_ERROR:
-.PHONY: help demo tour lib bench bench-c bench-java bench-retry bench-scan
+.PHONY: help demo tour lib bench bench-c bench-java bench-python bench-retry bench-scan
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -65,6 +65,13 @@ bench-java: $(JARS)/done ## time lookups from Java with JMH, which takes JMH_OPT
 	rm -rf $(BUILD)/jmh
 	javac -cp $(JMH_PATH) -processorpath "$$(printf %s: $(JARS)/jmh/*)" -sourcepath bindings/java/src/main/java -implicit:class -d $(BUILD)/jmh benches/Lookup.java
 	java -cp $(JMH_PATH) -Djmh.ignoreLock=true org.openjdk.jmh.Main -foe true $(JMH_OPTIONS)
+
+bench-python: setup-verify ## time the Python package with a release wheel (not in CI); rewrites benches/PYTHON.md
+	rm -rf $(BENCH)/python
+	$(PYTHON)/bin/maturin build -q --release -m bindings/python/Cargo.toml --target-dir $(BUILD) -o $(BENCH)/python
+	$(PYTHON)/bin/python $(PIP_INSTALL) --target $(BENCH)/python $(BENCH)/python/derrno-*.whl
+	PYTHONPATH=$(BENCH)/python PYTHONPYCACHEPREFIX=$(BENCH)/python/cache $(PYTHON)/bin/python benches/python.py > $(BUILD)/python.md
+	mv $(BUILD)/python.md benches/PYTHON.md
 
 bench-retry: setup-verify ## time the retry loop on real servers (5 minutes, not in CI); rewrites benches/RETRY.md
 	$(PYTHON)/bin/python -B benches/retry.py > $(BUILD)/retry.md

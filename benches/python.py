@@ -1,0 +1,227 @@
+"""Times the Python package beside its peers, and prints PYTHON.md. Run it with `make bench-python`.
+
+The cases of a table take turns in each round, so that a change in the machine's load affects all of
+them. Each ratio is taken within one round.
+"""
+
+import asyncio
+import itertools
+import logging
+import os
+import pathlib
+import platform
+import socket
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+import types
+from unittest import mock
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+sys.path += [str(ROOT / "tests/programs/python"), str(ROOT / "systems/nats/live")]
+
+import backoff
+import derrno
+import kazoo.exceptions
+import nats
+import process
+import servers
+import tenacity
+from kazoo.client import KazooClient
+from kazoo.retry import KazooRetry
+
+ROUNDS = 21
+CALLS, REQUESTS = 2000, 100  # in each round
+NUMBERS = itertools.count()
+wait = asyncio.new_event_loop().run_until_complete
+
+
+def timer(call, count=CALLS, clock=time.thread_time):
+    """Returns a function that measures the seconds for each call."""
+
+    def measure():
+        began = clock()
+        for _ in range(count):
+            call()
+        return (clock() - began) / count
+
+    return measure
+
+
+def async_timer(call, count=CALLS, clock=time.thread_time):
+    async def measure():
+        began = clock()
+        for _ in range(count):
+            await call()
+        return (clock() - began) / count
+
+    return lambda: wait(measure())
+
+
+def table(title, cases, unit="µs"):
+    """Prints the median of each case, and its ratio to the first case with the quartiles."""
+    rounds = [[measure() for measure in cases.values()] for _ in range(ROUNDS + 1)][1:]
+    scale = {"µs": 1e6, "ms": 1e3}[unit]
+    print(f"\n| {title} | {unit} | ratio | quartiles |\n| --- | --- | --- | --- |")
+    for column, name in enumerate(cases):
+        cost = statistics.median(times[column] for times in rounds) * scale
+        low, ratio, high = statistics.quantiles(times[column] / times[0] for times in rounds)
+        spread = f"{low:.2f} to {high:.2f}" if column else ""
+        print(f"| {name} | {cost:.1f} | {ratio:.2f} | {spread} |", flush=True)
+
+
+def succeed():
+    pass
+
+
+async def succeed_async(*_):
+    pass
+
+
+def successes():
+    def loop():
+        for attempt in derrno.retry(5, "idempotent"):
+            with attempt:
+                succeed()
+
+    by_backoff = backoff.on_exception(backoff.expo, OSError, max_time=5)
+    by_tenacity = tenacity.retry(stop=tenacity.stop_after_delay(5))
+    by_derrno, by_kazoo = derrno.retry(5, "idempotent"), KazooRetry(max_tries=3)
+
+    # These clients answer at once, which leaves the cost of the wrapper and its checks.
+    response = types.SimpleNamespace(wait=lambda _: None, ready=lambda: True, get=succeed)
+    client, connection = KazooClient(), nats.NATS()
+    client.get_async = client.create_async = lambda *_: response
+    zk, js = derrno.ZooKeeper(client), derrno.JetStream(connection)
+    js.client.publish = succeed_async
+    with mock.patch.object(KazooClient, "connected", True):
+        cases = {
+            "`@backoff.on_exception`": by_backoff(succeed),
+            "`@derrno.retry`": by_derrno(succeed),
+            "`ZooKeeper.get`": lambda: zk.get("/a"),
+            "`ZooKeeper.create_once`": lambda: zk.create_once("/a", b"tea"),
+            "`KazooRetry`": lambda: by_kazoo.copy()(succeed),
+            "`for attempt in derrno.retry(...)`": loop,
+            "`@tenacity.retry`": by_tenacity(succeed),
+        }
+        table("a call that succeeds", {name: timer(call) for name, call in cases.items()})
+    with mock.patch.object(nats.NATS, "is_connected", True):
+        cases = {
+            "`@backoff.on_exception`": by_backoff(succeed_async),
+            "`@derrno.retry`": by_derrno(succeed_async),
+            "`JetStream.publish`": lambda: js.publish("orders.new", b"tea"),
+            "`@tenacity.retry`": by_tenacity(succeed_async),
+        }
+        table("the same with asyncio", {name: async_timer(call) for name, call in cases.items()})
+
+
+def raised(error, frames):
+    def descend(depth):
+        if depth:
+            descend(depth - 1)
+        raise error
+
+    try:
+        descend(frames - 2)
+    except Exception:
+        return error
+
+
+def classification():
+    missing = raised(kazoo.exceptions.NoNodeError(), 4)
+    lost = raised(kazoo.exceptions.ConnectionLoss(), 32)
+    conflict = raised(nats.js.errors.APIError(400, "wrong last sequence: 3", 10071), 4)
+    cases = {
+        "for scale: raising and catching one, 4 frames": lambda: raised(KeyError(), 4),
+        '`from_error("zookeeper", -4)`': lambda: derrno.from_error("zookeeper", -4),
+        "kazoo's `NoNodeError`, 4 frames": lambda: derrno.from_error(missing),
+        "kazoo's `ConnectionLoss`, 32 frames": lambda: derrno.from_error(lost),
+        "nats-py's `APIError`, 4 frames": lambda: derrno.from_error(conflict),
+    }
+    table("classifying an exception", {name: timer(call) for name, call in cases.items()})
+
+
+def imports():
+    def importer(name):
+        script = f"from time import process_time as t; a = t(); import {name}; print(t() - a)"
+        return lambda: float(subprocess.check_output([sys.executable, "-c", script]))
+
+    table("import", {name: importer(name) for name in ("tenacity", "backoff", "derrno")}, "ms")
+
+
+def against(bare, wrapped, make_timer):
+    (bare_name, bare_call), (name, call) = bare, wrapped
+    timers = (make_timer(each, REQUESTS, time.perf_counter) for each in (bare_call, call))
+    table("on a healthy server", dict(zip((bare_name, name), timers)))
+
+
+def on_nats(home):
+    servers.start(home, process.free_port(), process.free_port())
+    connection = wait(servers.connect())
+    js = derrno.JetStream(connection)
+    wait(js.add_stream(name="orders"))
+    kv = wait(js.create_key_value(bucket="owners"))
+    against(
+        ("nats-py's `publish`, without an ID", lambda: js.client.publish("orders", b"tea")),
+        ("`JetStream.publish`", lambda: js.publish("orders", b"tea")),
+        async_timer,
+    )
+    against(
+        ("nats-py's `create`", lambda: kv.client.create(f"k{next(NUMBERS)}", b"me")),
+        ("`KeyValue.create`, which reads first", lambda: kv.create(f"k{next(NUMBERS)}", b"me")),
+        async_timer,
+    )
+    wait(connection.close())
+
+
+def on_zookeeper(home):
+    port, config = process.free_port(), pathlib.Path(home, "zoo.cfg")
+    config.write_text(
+        f"dataDir={home}\nclientPort={port}\nclientPortAddress=127.0.0.1\n"
+        "admin.enableServer=false\nforceSync=no\n"
+    )
+    command = [ROOT / "systems/zookeeper/live/server", config]
+
+    def serves():  # a connection that is made too early never gets a response
+        with socket.create_connection(("127.0.0.1", port), timeout=1) as link:
+            link.sendall(b"srvr")
+            return link.recv(100).startswith(b"Zookeeper version")
+
+    server = process.Server(command, f"{home}/log", serves)
+    server.up()
+    client = KazooClient(f"127.0.0.1:{port}", process.TIMEOUT)
+    client.start(process.TIMEOUT)
+    zk = derrno.ZooKeeper(client)
+    against(
+        ("kazoo's `get`", lambda: client.get("/")), ("`ZooKeeper.get`", lambda: zk.get("/")), timer
+    )
+    against(
+        ("kazoo's `create`", lambda: client.create(f"/{next(NUMBERS)}", b"tea")),
+        ("`ZooKeeper.create_once`", lambda: zk.create_once(f"/{next(NUMBERS)}", b"tea")),
+        timer,
+    )
+    client.stop()
+    server.end()
+
+
+logging.disable()
+print(f"""# The costs of the Python package
+
+`make bench-python` writes this page, with [python.py](python.py) and a release wheel. This run used
+Python {platform.python_version()} on {os.cpu_count()} cores, at a load average of \
+{os.getloadavg()[0]:.0f}.
+
+The cases of a table take turns for {ROUNDS} rounds. The time is their median, and the ratio
+compares a case with the first of its table in the same round. The first four tables count CPU time,
+and their wrappers have a client that answers at once. The others count elapsed time, with one
+server on loopback.""")
+successes()
+classification()
+imports()
+with tempfile.TemporaryDirectory() as directory:
+    on_nats(directory)
+    on_zookeeper(directory)
+    for each in servers.SERVERS.values():
+        each.end()
