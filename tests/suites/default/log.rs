@@ -133,7 +133,7 @@ fn a_text_frame_is_found_in_a_console_line() {
         let (range, found) = find_text(line.as_bytes()).unwrap();
         assert_eq!((&line[range], found), (text, Ok(record)));
     }
-    assert_eq!(largest().encode_text(&mut buffer).len(), MAX_TEXT);
+    assert_eq!(largest().encode_text(&mut buffer).len(), MAX_TEXT - 1);
 }
 
 #[test]

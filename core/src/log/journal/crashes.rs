@@ -60,7 +60,7 @@ impl RawJournal<'_> {
         for trace in &self.header.traces {
             let mut owner = trace.get(META);
             // The record that is being sent must not change, so its trace is never replaced.
-            if owner != 0 && owner == self.header.outbox.get(META) {
+            if owner != 0 && owner == self.header.outbox.get(META) && trace.is_intact() {
                 continue;
             }
             if owner == meta || self.slots.iter().all(|slot| slot.get(META) != owner) {
