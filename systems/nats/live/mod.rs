@@ -184,7 +184,7 @@ fn the_key_value_recipes_survive_contention() {
 
 #[test]
 fn the_nats_py_wrappers_report_what_the_server_stored() {
-    run(&mut script_with("nats/wrapper.py", 1));
+    run(&mut script_with("nats/wrapper.py", 2));
 }
 
 #[test]
