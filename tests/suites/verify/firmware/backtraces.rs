@@ -150,7 +150,7 @@ fn rust_programs() -> [(&'static str, &'static Board, PathBuf); 4] {
 fn lua_programs() -> Vec<(String, PathBuf)> {
     let out = prepared("firmware/lua", "setup-verify");
     let _ = std::fs::remove_dir_all(out.join("vendored"));
-    vendor(&out, "errno --log --port cortex_m");
+    vendor(&out, "errno --log --port=cortex_m");
     let mut programs = Vec::new();
     for (compiler, name) in [("gcc", "GCC"), ("clang", "Clang")] {
         for cpu in [0, 3] {
