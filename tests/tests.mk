@@ -1,5 +1,5 @@
 # The test tiers and their setup; see README.md in this directory.
-.PHONY: test verify safety soak setup-test setup-verify compare wheel fuzz picture
+.PHONY: test verify release-check safety soak setup-test setup-verify compare wheel fuzz picture
 
 # `make test` runs these test targets and the live scenarios for these systems. `make verify` runs all the others, and
 # reruns the NATS and ZooKeeper scenarios against the current server releases.
@@ -8,6 +8,12 @@ TEST_SYSTEMS = dqlite nats zookeeper
 VERIFY_SUITES = $(CARGO) metadata --no-deps --format-version 1 | python3 -c 'import json, sys; print(*( \
 	"--test=" + target["name"] for package in json.load(sys.stdin)["packages"] for target in package["targets"] \
 	if target["kind"] == ["test"] and not target["test"] and target["name"] not in sys.argv))' $(TEST_SUITES) live
+
+# The slowest tests of the `verify` suite, which only `make release-check` runs. They cover packaging, other toolchains and
+# HALs, and all 2^32 numbers of the related systems whose codes are sparse.
+RELEASE_CHECKS = commands:: features:: oldest_rust:: install::readme:: install::release:: a_debian_package \
+	firmware::esp32c3:: the_flash_drivers_of_embassy_nrf inline_lookup_agrees_with_the_library_for_every_number \
+	$(patsubst %,exhaustive::%::,coap errno esp gai littlefs mbedtls modem mosquitto mqtt sqlstate tls_alert wifi)
 
 # Runs the rest of the line, and prints its time under the name that comes first.
 STEP = tests/step
@@ -36,20 +42,23 @@ LYCHEE = $(BUILD)/conda/bin/lychee --offline --include-fragments --no-progress
 
 # Every step runs even if an earlier one fails, so that one long run shows all failures. `cargo test` already
 # finds stale files; the check here shows that the generator builds without the tables that it writes.
-verify: ## run all other tests: other servers, the fault matrix, upstream checks, all boards, packaging
+verify: ## run the tests for other servers, the fault matrix, upstream checks, all boards and installation
 	$(STEP) setup-verify $(MAKE) --no-print-directory setup-verify
 	$(STEP) generator $(CARGO) xtask generate --check
 	$(BUILD)/conda/bin/actionlint .github/workflows/*.yml
 	$(LYCHEE) $$(git ls-files '*.md')
 	$(BUILD)/conda/bin/cargo-deny --log-level error --workspace --all-features check licenses bans sources
 	failed=; suites=$$($(VERIFY_SUITES)) && test -n "$$suites" || exit; \
-	$(STEP) suites $(TEST) $$suites || failed="$$failed suites"; \
+	$(STEP) suites $(TEST) $$suites -- $(RELEASE_CHECKS:%=--skip %) || failed="$$failed suites"; \
 	DERRNO_SERVERS=current $(STEP) live $(LIVE) --skip systems::dqlite:: || failed="$$failed live"; \
 	$(STEP) matrix $(PYTHON)/bin/python tests/suites/matrix || failed="$$failed matrix"; \
 	$(STEP) core $(TEST) -p derrno --all-features || failed="$$failed core"; \
 	$(STEP) cli $(TEST) -p derrno-cli --all-features || failed="$$failed cli"; \
 	$(STEP) site $(TEST) -p derrno-site || failed="$$failed site"; \
 	test -z "$$failed" || { echo "make verify: failed:$$failed" >&2; exit 1; }
+
+release-check: setup-verify ## run the slowest checks of packaging and of the related systems (not in CI)
+	$(TEST) --test verify -- $(RELEASE_CHECKS)
 
 safety: setup-test setup-servers ## check the safety rules of Rust, C, Go and Java against each other and against the model
 	$(TEST) -q --lib --test default --test extended --test verify -- retry:: retry_c::the_c_state vendor::both_providers_conform agrees_with_rust
