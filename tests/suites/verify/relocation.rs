@@ -4,7 +4,7 @@ use std::process::Command;
 
 use derrno_tests::cargo;
 use derrno_tests::go::go;
-use derrno_tests::workspace::{prepared, root, run, scratch, stdout};
+use derrno_tests::workspace::{prepared, read, root, run, scratch, stdout};
 
 const LOCATION: &str = "example.net/owner/name";
 const GROUP: &str = "net.example.owner";
@@ -26,7 +26,13 @@ fn every_package_builds_after_one_command_moves_the_repository() {
         .args(["relocate", &format!("https://{LOCATION}"), GROUP])
         .env("CARGO_MANIFEST_DIR", copy.join("tools/xtask")));
 
-    let old = env!("CARGO_PKG_REPOSITORY").trim_start_matches("https://");
+    let manifest = read("Cargo.toml");
+    let old = (manifest.lines())
+        .find_map(|line| {
+            line.strip_prefix("repository = \"https://")?
+                .strip_suffix('"')
+        })
+        .expect("the manifest names the repository");
     let left = in_copy("grep").args(["-rlF", old, "."]).output();
     assert_eq!(
         String::from_utf8_lossy(&left.expect("grep runs").stdout),
