@@ -50,10 +50,19 @@ fn every_package_builds_after_one_command_moves_the_repository() {
         assert!(metadata.contains(LOCATION), "{manifest}");
     }
 
-    let modules = stdout(in_copy("find").args(["bindings", "-name", "go.mod", "-printf", "%h\n"]));
-    for module in modules.lines().chain(["benches/go"]) {
-        run(go("", "build ./...").current_dir(copy.join(module)));
-    }
+    // The module that pins the clients adds derrno's modules as the guide says.
+    let guide = |name| std::fs::read_to_string(copy.join("docs").join(name)).expect("it exists");
+    let (go_guide, user) = (guide("GO.md"), copy.join("tests/setup/go"));
+    let install = go_guide
+        .lines()
+        .filter(|line| line.starts_with("go mod edit"));
+    run(in_copy("sh")
+        .args(["-ec", &Vec::from_iter(install).join("\n")])
+        .env("DERRNO", &copy)
+        .current_dir(&user));
+    let packages = ["", "/dqlite", "/derrnonats", "/derrnozk"];
+    let packages = packages.map(|package| format!("{LOCATION}/bindings/go{package}"));
+    run(go("", "build").args(packages).current_dir(&user));
 
     let repository = prepared("jars/.repository", "setup-verify");
     let built = stdout(
@@ -62,6 +71,5 @@ fn every_package_builds_after_one_command_moves_the_repository() {
             .args(["-B", "--offline", "-f", "bindings/java", "compile"]),
     );
     assert!(built.contains(&format!("{GROUP}:derrno")), "{built}");
-    let guide = std::fs::read_to_string(copy.join("docs/JAVA.md")).expect("it was copied");
-    assert!(guide.contains(&format!("<groupId>{GROUP}</groupId>")));
+    assert!(guide("JAVA.md").contains(&format!("<groupId>{GROUP}</groupId>")));
 }
