@@ -20,7 +20,7 @@ FREERTOS = $(MAKE) -s -C examples/firmware-freertos OUT=$(abspath $(FIRMWARE))/f
 .PHONY: firmware-freertos
 firmware-freertos: ## run a FreeRTOS board in C that panics, faults, hangs and loses power, and print its log
 	@$(SETUP) firmware
-	@$(FREERTOS) "DERRNO=$(DERRNO)"
+	@$(FREERTOS) "TOOL=$(DERRNO)"
 
 # MQTT over lwIP and mbedTLS, which are built from Debian's source packages.
 EXAMPLE_MQTT = examples/firmware-mqtt

@@ -1,5 +1,5 @@
 # `make` builds the firmware, runs it twice in QEMU, and prints the log that it uploads. See README.md.
-DERRNO ?= derrno
+TOOL = derrno
 CARGO ?= cargo
 OUT ?= build
 
@@ -22,10 +22,10 @@ run: build
 	rm -f $(OUT)/flash.bin
 	$(QEMU),arg=offline
 	$(QEMU),arg=online
-	$(DERRNO) decode --elf $(OUT)/firmware.elf $(OUT)/serial.bin
+	$(TOOL) decode --elf $(OUT)/firmware.elf $(OUT)/serial.bin
 
 build: sources
-	$(DERRNO) vendor errno --log --retry --port freertos --out $(OUT)/derrno
+	$(TOOL) vendor errno --log --retry --port freertos --out $(OUT)/derrno
 	arm-none-eabi-gcc $(CROSS_FLAGS) $(SOURCES) -o $(OUT)/firmware.elf
 
 sources: $(OUT)/freertos/$(FREERTOS_CRATE)
