@@ -291,7 +291,7 @@ fn csv_table_and_its_c_header_return_the_same_verdicts() {
     let program = format!(
         "#include \"every.h\"\n#include <stdio.h>\nint main(void) {{\n    static const long long near[] = {{{}}};\n    \
          for (size_t i = 0; i < sizeof near / sizeof *near; i++)\n        \
-         printf(\"%ld 0x%lx\\n\", (long)near[i], (unsigned long){}((int32_t)near[i]));\n}}\n",
+         printf(\"%ld 0x%lx\\n\", (long)near[i], (unsigned long){}((int32_t)near[i]).bits);\n}}\n",
         numbers.join(", "),
         derrno_codes::codegen::c::lookup_name(domain)
     );
