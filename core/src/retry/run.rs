@@ -388,9 +388,9 @@ impl<'a, V> Retry<'a, V> {
                     clock.sleep_ms(ms.min(longest)).await;
                 }
                 Step::Send => {
-                    if let (Some(hook), Some(status)) = (settings.on_retry, last_status)
-                        && attempt.number > earlier_attempts
-                    {
+                    let is_resend = attempt.number > earlier_attempts; // not a continuation
+                    let resent_after = last_status.filter(|_| is_resend);
+                    if let (Some(hook), Some(status)) = (settings.on_retry, resent_after) {
                         hook(earlier_attempts, status);
                     }
                     let result;
