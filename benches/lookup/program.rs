@@ -8,7 +8,7 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-/// A program starts anew in each of our rounds, so its first pass only warms it up.
+/// A program restarts in each of our rounds, so its first pass only warms it up.
 pub(crate) const PASSES: usize = 2;
 
 pub(crate) struct Program {
