@@ -29,7 +29,9 @@ type JetStream struct {
 	Client jetstream.JetStream
 	// Timeout is the time after which a call starts no retry. Zero means 30 seconds.
 	Timeout time.Duration
-	// Facts must be true of every stream, such as derrno.FactUnreplicated if all have one replica.
+	// Facts must be true of every call. derrno.FactUnreplicated says that only one server and one
+	// stream can receive a write, which is false if a second stream, such as one behind a leaf
+	// node, captures the subject.
 	Facts derrno.Facts
 	// DedupWindow must not exceed the Duplicates setting of any stream. If it is zero, a call reads
 	// that setting when it needs to resend a message in doubt. That requires permission to publish to
