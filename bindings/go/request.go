@@ -76,9 +76,9 @@ const (
 // too late. It returns nil only if the request was applied. Otherwise it returns a [*RequestError],
 // and [InDoubt] reports whether any attempt may have been applied.
 //
-// If none may have been, the request was not applied, provided that Operation is true of Send. For
-// OpSingleWrite, Send must make one write, build it inside the attempt, and wait for its
-// acknowledgment, and that write must be the last thing that can fail.
+// If none may have been, the request was not applied, provided that Operation describes Send
+// correctly. For OpSingleWrite, Send must make one write, build it inside the attempt, and wait for
+// its acknowledgment, and that write must be the last thing that can fail.
 //
 // Nothing is sent once ctx has ended, or if fields are missing, negative or contradictory.
 // No call starts after cancellation. A deadline is different: a request in doubt calls Verify at

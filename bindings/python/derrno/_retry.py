@@ -195,9 +195,10 @@ class retry:
     ```
 
     A request that may have been applied raises `InDoubt`. Any other `Exception` means that it was
-    not applied, provided that `operation` is true of the body. For "single_write", the body makes
-    one write, builds it inside the attempt, waits for its acknowledgment, and that write is the
-    last thing that can fail. `derrno.stop_reason` and `derrno.attempts` describe either exception.
+    not applied, provided that `operation` describes the body correctly. For "single_write", the
+    body makes one write, builds it inside the attempt, waits for its acknowledgment, and that write
+    is the last thing that can fail. `derrno.stop_reason` and `derrno.attempts` describe either
+    exception.
 
     `KeyboardInterrupt` and task cancellation propagate at once, and leave a write in doubt. With
     asyncio, decorate an `async def` or use `async for`; `verify`, `reconnect`, `on_retry` and
