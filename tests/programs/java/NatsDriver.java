@@ -105,7 +105,11 @@ class NatsDriver extends Driver {
         long revision = keys.create("owner", mine);
         same(revision, keys.create("owner", mine));
         same(revision, keys.resumed().create("owner", mine));
-        throwsA(JetStreamApiException.class, () -> keys.create("owner", theirs));
+        long sent = connection.getStatistics().getRequestsSent();
+        var taken = throwsA(JetStreamApiException.class, () -> keys.create("owner", theirs));
+        same(sent + 1, connection.getStatistics().getRequestsSent()); // only the read
+        same(List.of(10071, false),
+                List.of(taken.getApiErrorCode(), Derrno.fromError(taken).isInDoubt()));
         throwsA(JetStreamApiException.class, () -> keys.resumed().create("owner", theirs));
         bucket.put("owner", theirs); // this hides who created it
         throwsA(JetStreamApiException.class, () -> keys.create("owner", mine));

@@ -10,6 +10,7 @@ import io.nats.client.Message;
 import io.nats.client.api.KeyValueEntry;
 import io.nats.client.api.KeyValueOperation;
 import io.nats.client.api.MessageInfo;
+import io.nats.client.impl.NatsMessage;
 import io.nats.client.support.Validator;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 public final class RetryingKeyValue {
     private static final String EXPECTED_REVISION = "Nats-Expected-Last-Subject-Sequence";
     private static final int NO_MESSAGE_FOUND = 10037;
+    private static final int WRONG_LAST_SEQUENCE = 10071;
 
     /** jnats returns null for a request that times out or has no responders. */
     private static final class NoResponse extends IOException implements Classified {
@@ -31,6 +33,26 @@ public final class RetryingKeyValue {
 
         @Override
         public Status status() { return Status.of(Kind.UNAVAILABLE); }
+    }
+
+    /** The rejection that the server would send, for a key that the first read finds taken. */
+    private static final class Taken extends JetStreamApiException implements Classified {
+        private static final long serialVersionUID = 1;
+
+        Taken(long revision) { super(rejection(revision).getErrorObject()); }
+
+        /** jnats creates its errors only from responses. */
+        private static MessageInfo rejection(long revision) {
+            String json = "{\"error\":{\"code\":400,\"err_code\":" + WRONG_LAST_SEQUENCE
+                    + ",\"description\":\"wrong last sequence: " + revision + "\"}}";
+            return new MessageInfo(new NatsMessage("reply", null, json.getBytes(UTF_8)), "", false);
+        }
+
+        @Override
+        public Status status() {
+            return Exceptions.jetStream(getApiErrorCode(), getErrorCode(), getErrorDescription())
+                    .withFacts(Fact.NOT_SENT);
+        }
     }
 
     private final Connection connection;
@@ -83,9 +105,15 @@ public final class RetryingKeyValue {
         Duration timeout = Duration.ofMillis(retry.options.timeout);
         // What a resumed call reads now may already be the result of the earlier call.
         MessageInfo before = retry.options.isResumed ? null : Calls.read(timeout, () -> last(key));
-        boolean wasTaken = before != null && isValue(before);
+        if (before != null && isValue(before)) {
+            if (Arrays.equals(before.getData(), data)) {
+                return before.getSeq();
+            }
+            // A write would be stored if the key disappeared in the meantime.
+            throw Stopped.note(new Taken(before.getSeq()), StopReason.CONFLICT, 0);
+        }
         // Unlike the client's create(), every copy expects one revision, so at most one is stored.
-        long expected = before == null || wasTaken ? 0 : before.getSeq();
+        long expected = before == null ? 0 : before.getSeq();
         Retry rest = retry.with(copy -> copy.timeout = Math.max(0, copy.timeout - clock.elapsed()));
         return Calls.run(rest, () -> {
             RetryingJetStream.requireConnected(connection);
@@ -95,7 +123,7 @@ public final class RetryingKeyValue {
             if (now != null && isValue(now) && Arrays.equals(now.getData(), data)) {
                 return Verification.found(now.getSeq());
             }
-            boolean hasLost = wasTaken || now != null && followed(now, expected);
+            boolean hasLost = now != null && followed(now, expected);
             return hasLost ? Verification.ruledOut() : Verification.notFound();
         });
     }
