@@ -2,10 +2,13 @@ import derrno.*;
 import io.nats.client.*;
 import io.nats.client.api.*;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 class NatsDriver extends Driver {
     private Connection connection;
@@ -119,6 +122,62 @@ class NatsDriver extends Driver {
         same(revision + 3, keys.create("owner", mine));
     }
 
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    /** Returns a wrapper whose first write runs the action instead, and then times out. */
+    private RetryingKeyValue timingOut(KeyValue bucket, Duration timeout,
+            Retry.Action<Exception> action) throws Exception {
+        var isFirst = new AtomicBoolean(true);
+        KeyValue faulty = proxy(KeyValue.class, (self, method, arguments) -> {
+            if (method.getName().equals("update") && isFirst.getAndSet(false)) {
+                action.run();
+                throw new IOException("Timeout or no response waiting for NATS JetStream server");
+            }
+            try {
+                return method.invoke(bucket, arguments);
+            } catch (ReflectiveOperationException wrapper) {
+                throw wrapper.getCause();
+            }
+        });
+        Connection nc = proxy(Connection.class, (self, method, arguments) ->
+                method.getName().equals("keyValue") ? faulty : method.invoke(connection, arguments));
+        return RetryingJetStream.of(nc).withTimeout(timeout).keyValue(bucket.getBucketName());
+    }
+
+    private void createsWithTtl(Connection nc) throws Exception {
+        byte[] mine = {1};
+        byte[] theirs = {2};
+        var buckets = nc.keyValueManagement();
+        buckets.create(KeyValueConfiguration.builder("lasting").ttl(Duration.ofHours(1)).build());
+        KeyValue lasting = nc.keyValue("lasting");
+        same(1L, timingOut(lasting, PATIENCE, () -> {}).create("resent", mine));
+        var loser = timingOut(lasting, PATIENCE, () -> lasting.create("lost", theirs));
+        throwsA(JetStreamApiException.class, () -> loser.create("lost", mine));
+
+        buckets.create(KeyValueConfiguration.builder("brief").ttl(Duration.ofMillis(100)).build());
+        KeyValue brief = nc.keyValue("brief");
+        for (String key : List.of("expired", "taken")) {
+            var late = timingOut(brief, Duration.ofMillis(800), () -> {
+                brief.create(key, mine);
+                for (var end = Instant.now().plus(PATIENCE); brief.get(key) != null; ) {
+                    if (Instant.now().isAfter(end)) {
+                        throw new AssertionError("the key does not expire");
+                    }
+                }
+                if (key.equals("taken")) {
+                    brief.create(key, theirs);
+                }
+            });
+            throwsA(InDoubtException.class, () -> late.create(key, mine));
+        }
+        var resumed = calls.withTimeout(Duration.ZERO).keyValue("brief").resumed();
+        throwsA(InDoubtException.class, () -> resumed.create("expired", mine));
+        same(3L, brief.getStatus().getBackingStreamInfo().getStreamState().getLastSequence());
+    }
+
     void everyday(String address, String nowhere) throws Exception {
         Connection nc = Nats.connect(options(address).build());
         var streams = nc.jetStreamManagement();
@@ -154,6 +213,7 @@ class NatsDriver extends Driver {
         same(1L, bucket.get("key").getRevision());
         publishes(nc);
         creates(bucket);
+        createsWithTtl(nc);
 
         // By default, jnats cancels the future without saying that there were no responders.
         inDoubt("ECANCELED", () -> nc.request("nobody", x).get());

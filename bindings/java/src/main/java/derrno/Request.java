@@ -133,7 +133,8 @@ final class Request<T> {
     private void readWindow(long timeout) throws InterruptedException {
         mustReadWindow = false;
         try {
-            halfWindow = Retry.millis(options.windowSource.read(Duration.ofMillis(timeout))) / 2;
+            long window = Retry.millis(options.windowSource.read(Duration.ofMillis(timeout)));
+            halfWindow = window == Options.FOREVER ? window : window / 2;
         } catch (Exception thrown) {
             checkInterrupt(thrown);
             sideError = thrown;

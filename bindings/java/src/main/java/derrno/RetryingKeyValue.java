@@ -14,6 +14,7 @@ import io.nats.client.impl.NatsMessage;
 import io.nats.client.support.Validator;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 
 /**
@@ -24,6 +25,7 @@ public final class RetryingKeyValue {
     private static final String EXPECTED_REVISION = "Nats-Expected-Last-Subject-Sequence";
     private static final int NO_MESSAGE_FOUND = 10037;
     private static final int WRONG_LAST_SEQUENCE = 10071;
+    private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
     /** jnats returns null for a request that times out or has no responders. */
     private static final class NoResponse extends IOException implements Classified {
@@ -65,7 +67,10 @@ public final class RetryingKeyValue {
         this.connection = connection;
         this.options = options;
         this.bucket = bucket;
-        retry = Calls.withLastingKey(settings, Operation.UNIQUE);
+        retry = Calls.as(settings, Operation.UNIQUE).with(copy -> {
+            copy.window = Options.UNSTATED; // a stated window describes message IDs
+            copy.windowSource = timeout -> Calls.read(timeout, this::ttl);
+        });
     }
 
     /**
@@ -74,7 +79,8 @@ public final class RetryingKeyValue {
      * @return a copy whose calls start in doubt
      */
     public RetryingKeyValue resumed() {
-        return new RetryingKeyValue(connection, options, bucket, retry.resumed());
+        // The earlier call may have sent its write at any time.
+        return new RetryingKeyValue(connection, options, bucket, retry.resumed(FOREVER));
     }
 
     /**
@@ -83,8 +89,13 @@ public final class RetryingKeyValue {
      * $JS.API.STREAM.MSG.GET}.
      *
      * <p>If another client holds the key, the call fails, even after a lost response. It stays in
-     * doubt if that client may have overwritten or deleted this value. The key must not expire
-     * during the call, or a resend creates it again. A resumed call never creates a deleted key.
+     * doubt if that client may have overwritten or deleted this value. A resumed call never
+     * creates a deleted key. A key that is removed without a marker, as by a purge of the stream,
+     * looks as if it had never been created.
+     *
+     * <p>A write in doubt reads the bucket's TTL from {@code $JS.API.STREAM.INFO}. Once half of the
+     * TTL has passed, nothing is resent, and the call stays in doubt unless it finds its value. In
+     * a bucket with a TTL, that is true of a resumed call from the start.
      *
      * @param key the key
      * @param data a value that identifies the caller, and is therefore not empty
@@ -114,7 +125,8 @@ public final class RetryingKeyValue {
         }
         // Unlike the client's create(), every copy expects one revision, so at most one is stored.
         long expected = before == null ? 0 : before.getSeq();
-        Retry rest = retry.with(copy -> copy.timeout = Math.max(0, copy.timeout - clock.elapsed()));
+        long readAt = clock.elapsed();
+        Retry rest = retry.with(copy -> copy.timeout = Math.max(0, copy.timeout - readAt));
         return Calls.run(rest, () -> {
             RetryingJetStream.requireConnected(connection);
             return bucket.update(key, data, expected);
@@ -123,9 +135,22 @@ public final class RetryingKeyValue {
             if (now != null && isValue(now) && Arrays.equals(now.getData(), data)) {
                 return Verification.found(now.getSeq());
             }
-            boolean hasLost = now != null && followed(now, expected);
+            if (now == null || !followed(now, expected)) {
+                return Verification.notFound();
+            }
+            // A rival can also create the key after our value has expired.
+            Duration ttl = ttl();
+            boolean hasLost = ttl.equals(FOREVER)
+                    || !retry.options.isResumed && clock.elapsed() - readAt < ttl.toMillis() / 2;
             return hasLost ? Verification.ruledOut() : Verification.notFound();
         });
+    }
+
+    /** Returns how long the bucket keeps a value, which is how long it rejects a second copy. */
+    private Duration ttl() throws IOException, JetStreamApiException, InterruptedException {
+        RetryingJetStream.requireConnected(connection);
+        Duration ttl = bucket.getStatus().getTtl();
+        return ttl == null || ttl.isZero() ? FOREVER : ttl;
     }
 
     private static boolean isValue(MessageInfo message) {
