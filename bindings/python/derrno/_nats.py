@@ -17,7 +17,7 @@ from nats.aio.msg import Msg
 from nats.js import api
 
 from ._facts import NO_FACTS, Doubt, Facts, attach
-from ._from_error import UNRECOGNIZED
+from ._from_error import UNRECOGNIZED, from_error
 from ._retry import (
     NOT_FOUND,
     RULED_OUT,
@@ -70,7 +70,7 @@ class _Link:
     ) -> None:
         if not isinstance(connection, Client):
             raise TypeError(f"expected the result of nats.connect, not {type(connection).__name__}")
-        self.connection = connection
+        self.connection, self.facts = connection, facts
         self.loops = Loops(timeout, facts, on_retry, self.is_closed, new_session=False)
 
     def is_closed(self) -> bool:
@@ -342,10 +342,13 @@ class JetStream:
 class _Creation:
     """The state of one call of `KeyValue.create`."""
 
-    def __init__(self, key: str, value: bytes, revision: int | None) -> None:
+    def __init__(self, key: str, value: bytes, resumed: bool) -> None:
         self.key, self.value = key, value
-        # Every copy expects the same revision of the key, so at most one can be stored.
-        self.revision = revision
+        # Every copy expects the same revision of the key, so at most one can be stored. The marker
+        # of a deletion may hide an earlier call's write, so a resumed call must not replace it.
+        self.revision = 0 if resumed else None
+        # When the first attempt in doubt began. An earlier call may have begun at any time.
+        self.first_sent = -math.inf if resumed else None
 
 
 class KeyValue:
@@ -356,6 +359,7 @@ class KeyValue:
     def __init__(self, js: JetStream, bucket: str, client: nats.js.kv.KeyValue) -> None:
         self.client = client
         self._context, self._link, self._bucket = js.client, js._link, bucket
+        # `_create` checks the TTL, which a healthy call does not read.
         self._unique = self._link.loops.make("unique", dedup_window=math.inf, verify=self._find)
 
     async def create(self, key: str, value: bytes, *, resumed: bool = False) -> int:
@@ -368,7 +372,12 @@ class KeyValue:
         The key is first read from the stream's leader, which requires access to
         `$JS.API.STREAM.MSG.GET`. A deleted key can be created again, but not by a resumed call. If
         the key is updated or deleted after the write was sent and before its outcome is known, the
-        call ends in doubt. If it expires in that time, it can be created twice.
+        call ends in doubt. A key that is removed without a marker, as by a purge of the stream,
+        looks as if it had never been created.
+
+        A write in doubt reads the bucket's TTL from `$JS.API.STREAM.INFO`. Once half of the TTL has
+        passed, nothing is resent, and the call stays in doubt unless it finds its value. In a
+        bucket with a TTL, that is true of a resumed call from the start.
         """
         try:
             _check_key(key)
@@ -376,12 +385,11 @@ class KeyValue:
             self._link.check_message(value, _LONGEST_REVISION)
         except _MISTAKES as mistake:
             raise refusal(mistake, resumed)
-        if not resumed:
-            return await self._unique._send_async(self._create, _Creation(key, value, None))
-        # The marker of a deletion may hide the earlier call's write, so it must not be replaced.
-        options = dict(dedup_window=math.inf, verify=self._find, resumed=True)
-        loop = self._link.loops.make("unique", **options)
-        return await loop._send_async(self._create, _Creation(key, value, 0))
+        loop = self._unique
+        if resumed:
+            options = dict(dedup_window=math.inf, verify=self._find, resumed=True)
+            loop = self._link.loops.make("unique", **options)
+        return await loop._send_async(self._create, _Creation(key, value, resumed))
 
     async def get(self, key: str, revision: int | None = None) -> nats.js.kv.KeyValue.Entry:
         """Returns a key's entry, or raises `KeyNotFoundError`."""
@@ -430,8 +438,27 @@ class KeyValue:
                 text = f"wrong last sequence: {latest.seq}"
                 raise attach(nats.js.errors.KeyWrongLastSequenceError(text), Facts.NOT_SENT)
             creation.revision = latest and latest.seq or 0
-        update = self.client.update
-        return await self._link.ask(update, creation.key, creation.value, creation.revision)
+        try:
+            if await self._may_have_expired(creation):
+                raise RuntimeError("the key is not created again: an earlier copy may have expired")
+        except Exception as error:
+            raise attach(error, Facts.NOT_SENT)
+        update, began = self.client.update, time.monotonic()
+        try:
+            return await self._link.ask(update, creation.key, creation.value, creation.revision)
+        except Exception as error:
+            if creation.first_sent is None and from_error(error, facts=self._link.facts).in_doubt:
+                creation.first_sent = began
+            raise
+
+    async def _may_have_expired(self, creation: _Creation) -> bool:
+        """Treats the bucket's TTL as a deduplication window, of which a write in doubt may use the
+        first half.
+        """
+        if creation.first_sent is None:
+            return False
+        ttl = (await self._link.ask(self.client.status)).ttl or 0
+        return ttl > 0 and time.monotonic() - creation.first_sent >= ttl / 2
 
     async def _find(self, creation: _Creation) -> Verification:
         if creation.revision is None:  # nothing has been written
@@ -443,7 +470,10 @@ class KeyValue:
             return Found(latest.seq)
         # A message keeps its headers. If it replaced the revision that ours expects, ours cannot.
         replaced = (latest.headers or {}).get(_EXPECTED_REVISION)
-        return RULED_OUT if replaced == str(creation.revision) else NOT_FOUND
+        if replaced != str(creation.revision):
+            return NOT_FOUND
+        # But a rival can also create the key after our value has expired.
+        return NOT_FOUND if await self._may_have_expired(creation) else RULED_OUT
 
 
 def _is_deletion(message: api.RawStreamMsg) -> bool:

@@ -16,6 +16,7 @@ import derrno
 import nats
 import servers
 from derrno import InDoubt
+from link import until
 from nats.js.errors import KeyWrongLastSequenceError
 from process import TIMEOUT
 
@@ -129,6 +130,35 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
         await self.kv.delete("a")
         after_next(self.kv.client, "update")
         self.assertEqual(await self.kv.create("a", b"ours"), (await self.kv.get("a")).revision)
+
+    async def test_a_create_is_settled_early_in_the_ttl(self):
+        kv = await self.js.create_key_value(bucket="lasting", ttl=3600)
+        before = self.nc.stats["out_msgs"]
+        await kv.create("healthy", b"ours")
+        self.assertEqual(self.nc.stats["out_msgs"] - before, 2)  # the TTL is not read
+        after_next(kv.client, "update", delivers=False)
+        await kv.create("resent", b"ours")
+        after_next(kv.client, "update", lambda: kv.client.create("lost", b"rival"), False)
+        await self.raised(KeyWrongLastSequenceError, kv.create("lost", b"ours"))
+
+    async def test_a_key_that_may_have_expired_is_in_doubt(self):
+        async def is_empty():
+            return not (await kv.client.status()).values
+
+        async def expire():
+            await until("the key expires", is_empty)
+
+        async def take_over():
+            await expire()
+            await kv.client.create("taken", b"rival")
+
+        kv = await self.wrapper(timeout=0.8).create_key_value(bucket="brief", ttl=0.1)
+        for key, then in ("expired", expire), ("taken", take_over):
+            after_next(kv.client, "update", then)
+            await self.raised(InDoubt, kv.create(key, b"ours"))
+        hasty = await self.wrapper(timeout=0).key_value("brief")
+        await self.raised(InDoubt, hasty.create("expired", b"ours", resumed=True))
+        self.assertEqual((await kv.client.status()).stream_info.state.last_seq, 3)
 
     async def test_only_an_idempotent_request_is_resent(self):
         await self.nc.subscribe("service", cb=respond)
