@@ -98,6 +98,15 @@ class _Link:
     def idempotent(self, call: Callable[..., Awaitable[R]], *args: object) -> Awaitable[R]:
         return self.loops.idempotent._send_async(self.ask, call, *args)
 
+    def manage(self, call: Callable[..., Awaitable[R]], *args: object) -> Awaitable[R]:
+        """Makes an idempotent change to a stream. A cluster replicates the metadata of every
+        stream, even of one that has a single replica.
+        """
+        facts, server = self.facts, getattr(self.connection, "_server_info", None)
+        if not server or server.get("cluster"):  # nats-py has no public accessor
+            facts &= ~Facts.UNREPLICATED
+        return self.loops.make("idempotent", facts=facts)._send_async(self.ask, call, *args)
+
     def check_message(self, payload: bytes, headers: Mapping[str, str] | None) -> None:
         """nats-py does not count the headers, and the server would close the connection."""
         check_bytes(payload)
@@ -168,7 +177,8 @@ class JetStream:
 
     In a cluster, a former leader can reject a write that its successor stores, so most rejections
     are in doubt. If only one server and one stream can receive a write, pass
-    `facts=Facts.UNREPLICATED`.
+    `facts=Facts.UNREPLICATED`. If the connected server belongs to a cluster, `add_stream` and
+    `create_key_value` ignore that fact, because a stream's metadata is always replicated there.
 
     `dedup_window` is the shortest `duplicate_window` of the streams that you publish to, in
     seconds. Without it, `publish` reads the window from the stream before it resends a message.
@@ -304,7 +314,7 @@ class JetStream:
     ) -> KeyValue:
         """Creates and opens a bucket, as `add_stream` creates a stream."""
         config = (config or api.KeyValueConfig(bucket=params["bucket"])).evolve(**params)
-        created = await self._link.idempotent(self.client.create_key_value, config)
+        created = await self._link.manage(self.client.create_key_value, config)
         return KeyValue(self, config.bucket, created)
 
     async def add_stream(
@@ -316,7 +326,7 @@ class JetStream:
         config = (config or api.StreamConfig()).evolve(**params)
         if not config.name or re.search(r"[>*./\\\s]", config.name):
             raise ValueError(f"invalid stream name {config.name!r}")
-        return await self._link.idempotent(self.client.add_stream, config)
+        return await self._link.manage(self.client.add_stream, config)
 
     async def stream_info(self, name: str, subjects_filter: str | None = None) -> api.StreamInfo:
         """Returns a stream's configuration and state."""

@@ -41,6 +41,12 @@ async def contended():
         await bucket.create("owner", b"second")
         raise AssertionError("the key was created twice")
     print("history | create a key that exists | the client's own exception is raised")
+
+    single = derrno.JetStream(nc, TIMEOUT, facts=derrno.Facts.UNREPLICATED)
+    for create in single.add_stream(name="KV_values"), single.create_key_value(bucket="values"):
+        with contextlib.suppress(derrno.InDoubt):  # a cluster replicates the metadata regardless
+            await create
+            raise AssertionError("the stream exists with another configuration")
     await nc.close()
 
 

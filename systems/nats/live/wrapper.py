@@ -111,6 +111,10 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
         await self.js.publish(self.name, payload, id="a")
         await self.raised(nats.errors.MaxPayloadError, self.js.publish(self.name, payload, id="ab"))
 
+    async def test_a_single_server_settles_a_rejected_stream(self):
+        js = self.wrapper(facts=derrno.Facts.UNREPLICATED)
+        await self.raised(nats.js.errors.BadRequestError, js.add_stream(name=self.name, max_msgs=1))
+
     async def test_a_rival_that_wins_the_race_is_a_failure(self):
         after_next(self.kv.client, "update", lambda: self.rival.create("a", b"rival"), False)
         await self.raised(KeyWrongLastSequenceError, self.kv.create("a", b"ours"))
