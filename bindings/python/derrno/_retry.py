@@ -35,7 +35,14 @@ from ._native import Budget, Options, Request, Status, doubt_message
 from ._native import now as _now
 from ._traceback import contexts, hidden_by_cleanup
 from ._transaction import commits
-from ._values import check_reusable, finished, may_be_consumed, may_be_unfinished, not_awaitable
+from ._values import (
+    check_committed,
+    check_reusable,
+    finished,
+    may_be_consumed,
+    may_be_unfinished,
+    not_awaitable,
+)
 from ._words import Lost, Operation, StopReason
 
 if TYPE_CHECKING:  # These modules take longer to import than all of derrno.
@@ -200,6 +207,9 @@ class retry:
     is the last thing that can fail. `derrno.stop_reason` and `derrno.attempts` describe either
     exception.
 
+    If a decorated function returns the result of a failed kazoo transaction, which is a list of
+    kazoo's exceptions, the attempt fails with the one that caused the rollback.
+
     `KeyboardInterrupt` and task cancellation propagate at once, and leave a write in doubt. With
     asyncio, decorate an `async def` or use `async for`; `verify`, `reconnect`, `on_retry` and
     `sleep` may then be coroutine functions.
@@ -340,7 +350,9 @@ class retry:
             began, token = _now(), commits.set((*commits.get(), committed))
             try:
                 result: Any = function(*args, **kwargs)
-                if may_be_unfinished(type(result)):
+                if type(result) is list:
+                    check_committed(result)
+                elif may_be_unfinished(type(result)):
                     finished(not_awaitable(result))
             except Exception as error:
                 failure = _Failure(error, began, committed)
@@ -355,6 +367,9 @@ class retry:
         async def call_async(*args: Any, **kwargs: Any) -> Any:
             async def attempt() -> Any:
                 result = await cast("Awaitable[Any]", function(*args, **kwargs))
+                if type(result) is list:
+                    check_committed(result)
+                    return result
                 return finished(result) if may_be_unfinished(type(result)) else result
 
             if not self._may_start(args, kwargs):

@@ -5,8 +5,9 @@ Every decorated call asks these questions, so the answers are cached by type.
 
 import functools
 import io
+import sys
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterator
-from typing import TypeVar
+from typing import Any, TypeVar, cast
 
 R = TypeVar("R")
 
@@ -56,9 +57,24 @@ def may_be_unfinished(kind: type) -> bool:
     return issubclass(kind, Awaitable) or _is_future(kind)
 
 
+def check_committed(results: list[Any]) -> None:
+    """Raises the error of a failed kazoo transaction, whose `commit` returns an exception for every
+    operation. Those before the one that failed are `RolledBackError`s.
+    """
+    if results and isinstance(results[0], Exception):
+        kazoo = sys.modules.get("kazoo.exceptions")
+        if kazoo and all(isinstance(each, kazoo.ZookeeperError) for each in results):
+            causes = (each for each in results if not isinstance(each, kazoo.RolledBackError))
+            raise next(causes, results[0])
+
+
 def finished(result: R) -> R:
-    """Raises TypeError if the result is the handle of a request that may still fail."""
+    """Raises TypeError if the result is the handle of a request that may still fail, and the
+    request's error if the result reports one.
+    """
     kind = type(result)
+    if kind is list:
+        check_committed(cast("list[Any]", result))
     if isinstance(result, Coroutine):
         result.close()
     elif not _is_future(kind):

@@ -1,5 +1,6 @@
 """Tests what the fault matrix does not of `derrno.ZooKeeper`. Argument: the port of a server."""
 
+import asyncio
 import contextlib
 import itertools
 import logging
@@ -114,6 +115,25 @@ class Wrapper(unittest.TestCase):
             transaction.check("/", 7)
             transaction.delete(self.path)
         self.assertIsNone(self.zk.exists(self.path))
+
+    def test_the_decorator_raises_the_error_of_kazoos_own_transaction(self):
+        def commit(versions):
+            transaction = observer.transaction()
+            transaction.create(self.path)
+            transaction.check("/", versions.pop(0))
+            transaction.check("/", -1)
+            return transaction.commit()
+
+        async def commit_async(versions):
+            return commit(versions)
+
+        once = derrno.retry(TIMEOUT, "single_write")
+        self.assertRaises(exceptions.BadVersionError, once(commit), [7])
+        self.assertRaises(exceptions.BadVersionError, asyncio.run, once(commit_async)([7]))
+        rereading = derrno.retry(TIMEOUT, "single_write", rereads=True)
+        self.assertEqual(rereading(commit)([7, 7, -1]), [self.path, True, True])
+        for results in [], [KeyError()], [exceptions.NoNodeError(), b"gathered"]:
+            self.assertIs(once(lambda results: results)(results), results)
 
     def test_a_late_mistake_of_kazoo_is_not_in_doubt(self):
         self.assertRaises(ValueError, self.zk.create, "/a/../b")
