@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
+	"time"
 
 	derrno "example.com/derrno/bindings/go"
 	"example.com/derrno/bindings/go/internal/call"
@@ -46,8 +47,12 @@ var validKey = regexp.MustCompile(`^[-/=\w]+(\.[-/=\w]+)*$`)
 // limits apply:
 //
 //   - If the key is updated or deleted after the write was sent and before its outcome is known, the
-//     call ends in doubt. If the key expires in that time, it can be created twice.
+//     call ends in doubt. A key that is removed without a marker, as by a purge of the stream,
+//     looks as if it had never been created.
 //   - A deleted key can be created again, but not by a resumed call, which stays in doubt.
+//   - A write in doubt reads the bucket's TTL from $JS.API.STREAM.INFO.*. Once half of the TTL has
+//     passed, nothing is resent, and the call stays in doubt unless it finds its data. In a bucket
+//     with a TTL, that is true of a resumed call from the start.
 func (kv KeyValue) Create(ctx context.Context, key string, data []byte) (uint64, error) {
 	mistake := ""
 	switch {
@@ -62,10 +67,11 @@ func (kv KeyValue) Create(ctx context.Context, key string, data []byte) (uint64,
 		return 0, call.Invalid(kv.isResumed, derrno.KindInvalidArgument, "%s", mistake)
 	}
 	// The marker of a deletion may hide an earlier call's write, so a resumed call expects none.
-	c := creation{KeyValue: kv, key: key, data: data, hasRead: kv.isResumed}
+	c := creation{KeyValue: kv, key: key, data: data, hasRead: kv.isResumed,
+		isInDoubt: kv.isResumed}
 	return derrno.DoValue(ctx, derrno.Request{
 		Operation:      derrno.OpUnique,
-		DedupWindow:    derrno.Forever,
+		DedupWindow:    derrno.Forever, // send checks the TTL, which a healthy call does not read
 		Resumed:        kv.isResumed,
 		Timeout:        cmp.Or(kv.js.Timeout, call.DefaultTimeout),
 		AttemptTimeout: kv.js.Client.Options().DefaultTimeout,
@@ -81,7 +87,14 @@ type creation struct {
 	data     []byte
 	hasRead  bool
 	expected uint64 // every copy replaces only this revision, so at most one is stored
+
+	isInDoubt bool
+	firstSent time.Time // when the first attempt in doubt started, or zero if that is unknown
 }
+
+var errMayHaveExpired = derrno.WithKind(
+	errors.New("derrno: the key is not created again, because an earlier copy may have expired"),
+	derrno.KindFailedPrecondition)
 
 func (c *creation) send(ctx context.Context) (uint64, error) {
 	if !c.hasRead { // this proves that a rival's key is not ours, whatever happens to it later
@@ -99,7 +112,14 @@ func (c *creation) send(ctx context.Context) (uint64, error) {
 		}
 		c.hasRead = true
 	}
+	if isLate, err := c.mayHaveExpired(ctx); isLate {
+		return 0, derrno.WithFacts(cmp.Or(err, errMayHaveExpired), derrno.FactNotSent)
+	}
+	if !c.isInDoubt {
+		c.firstSent = time.Now()
+	}
 	revision, err := c.bucket.Update(ctx, c.key, c.data, c.expected)
+	c.isInDoubt = c.isInDoubt || derrno.InDoubt(err, c.js.Facts)
 	if derrno.FromError(err).Kind() == derrno.KindConflict {
 		return 0, exists(err)
 	}
@@ -125,9 +145,27 @@ func (c *creation) verify(ctx context.Context) (uint64, derrno.Verification, err
 	case bytes.Equal(latest.Data, c.data):
 		return latest.Sequence, derrno.Found, nil
 	case latest.Header.Get(jetstream.ExpectedLastSubjSeqHeader) == strconv.FormatUint(c.expected, 10):
+		if isLate, err := c.mayHaveExpired(ctx); isLate { // the rival may have come after that
+			return 0, derrno.NotFound, err
+		}
 		return 0, derrno.RuledOut, nil // it replaced the revision that ours expects, so ours cannot
 	}
 	return 0, derrno.NotFound, nil
+}
+
+// mayHaveExpired treats the bucket's TTL as a deduplication window, of which a write in doubt may
+// use the first half. It also reports true if it cannot read the TTL.
+func (c *creation) mayHaveExpired(ctx context.Context) (bool, error) {
+	if !c.isInDoubt {
+		return false, nil
+	}
+	// The bucket's own Status changes state that concurrent calls share.
+	stream, err := c.js.Client.Stream(ctx, "KV_"+c.bucket.Bucket())
+	if err != nil {
+		return true, err
+	}
+	ttl := stream.CachedInfo().Config.MaxAge
+	return ttl > 0 && time.Since(c.firstSent) >= ttl/2, nil
 }
 
 // latest asks the leader. The package jetstream may ask a replica that is behind, and hides headers.

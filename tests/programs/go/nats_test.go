@@ -232,6 +232,57 @@ func TestCreate(t *testing.T) {
 	Equal(t, proxy.Lost(), 1)
 }
 
+// timingOut is a bucket whose first update runs a function instead, and then times out.
+type timingOut struct {
+	jetstream.KeyValue
+	instead func()
+}
+
+func (b *timingOut) Update(ctx context.Context, key string, data []byte, n uint64) (uint64, error) {
+	if b.instead == nil {
+		return b.KeyValue.Update(ctx, key, data, n)
+	}
+	b.instead()
+	b.instead = nil
+	return 0, nats.ErrTimeout
+}
+
+func TestCreateWithATTL(t *testing.T) {
+	t.Parallel()
+	_, nc, client := connect(t)
+	ctx, mine, theirs := within(t, long), []byte("mine"), []byte("theirs")
+	js := derrnonats.JetStream{Client: client, Timeout: long}
+	config := jetstream.KeyValueConfig{Bucket: "lasting", TTL: time.Hour}
+	bucket := Must(client.CreateKeyValue(ctx, config))
+	create := func(key string, instead func()) error {
+		return Err(js.KeyValue(&timingOut{bucket, instead}).Create(ctx, key, mine))
+	}
+	sent := nc.Stats().OutMsgs
+	OK(create("healthy", nil))
+	Equal(t, nc.Stats().OutMsgs-sent, 2) // the TTL is not read
+	OK(create("resent", func() {}))
+	err := create("lost", func() { Must(bucket.Create(ctx, "lost", theirs)) })
+	Equal(t, errors.Is(err, jetstream.ErrKeyExists) && !derrno.InDoubt(err), true)
+
+	config = jetstream.KeyValueConfig{Bucket: "brief", TTL: 100 * time.Millisecond}
+	bucket = Must(client.CreateKeyValue(ctx, config))
+	js.Timeout = 800 * time.Millisecond
+	for _, key := range []string{"expired", "taken"} {
+		Equal(t, derrno.InDoubt(create(key, func() {
+			Must(bucket.Create(ctx, key, mine))
+			for !errors.Is(Err(bucket.Get(ctx, key)), jetstream.ErrKeyNotFound) {
+				OK(ctx.Err())
+			}
+			if key == "taken" {
+				Must(bucket.Create(ctx, key, theirs))
+			}
+		})), true)
+	}
+	js.Timeout = short
+	Equal(t, derrno.InDoubt(Err(js.KeyValue(bucket).Resumed().Create(ctx, "expired", mine))), true)
+	Equal(t, Must(client.Stream(ctx, "KV_brief")).CachedInfo().State.LastSeq, 3)
+}
+
 func TestIncrementRecipe(t *testing.T) {
 	t.Parallel()
 	_, _, js := connect(t)
