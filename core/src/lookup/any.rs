@@ -33,8 +33,7 @@ use crate::verdict::Verdict;
 /// An unlisted number gets its domain's fallback verdict. For an unknown, custom or disabled
 /// domain, the kind is [`Kind::UNKNOWN`](crate::Kind::UNKNOWN). Both results are marked
 /// [unlisted](Verdict::is_unlisted).
-#[cfg_attr(target_pointer_width = "64", inline(always))]
-#[cfg_attr(not(target_pointer_width = "64"), inline)]
+#[inline(always)]
 #[must_use]
 pub const fn classify(domain: Domain, native: i32) -> Verdict {
     #[cfg(all(target_pointer_width = "64", feature = "all"))]
@@ -68,11 +67,11 @@ macro_rules! lookups {
 domains! { lookups }
 
 #[cfg(not(feature = "errno"))]
-const ERRNO: u8 = Domain::ERRNO.number();
+pub(super) const ERRNO: u8 = Domain::ERRNO.number();
 
 /// Classifies `Status::OK` and `no_response()`, which every build has.
 #[cfg(any(test, not(feature = "errno")))]
-const fn without_errno(native: i32) -> Verdict {
+pub(super) const fn without_errno(native: i32) -> Verdict {
     use crate::{Kind, Origin};
     match native {
         0 => Verdict::OK,

@@ -7,7 +7,6 @@
 //! After an adapter, the domain is a constant or one of a few. A 64-bit target uses that for speed,
 //! and firmware uses it to link only those domains' tables.
 
-use super::classify;
 use crate::domain::{Domain, domains};
 use crate::status::Status;
 use crate::table::parts::Variants;
@@ -48,7 +47,7 @@ fn in_any_domain(status: Status) -> Verdict {
             return verdict;
         }
     }
-    let base = classify(domain, native);
+    let base = super::classify(domain, native);
     if byte != 0 && base.is_unlisted() {
         unlisted_in(domain, status.context_number()).unwrap_or(base)
     } else {
@@ -92,10 +91,10 @@ macro_rules! contexts {
         #[inline(always)]
         fn functions_for(domain: Domain) -> (fn(i32) -> Verdict, fn(Status, Verdict) -> Verdict) {
             match domain.number() {
-                $(#[cfg(feature = $feature)] $number => (by_number::<$number>, by_context::<$number>),)*
+                $(#[cfg(feature = $feature)] $number => (crate::generated::$module::lookup, by_context::<$number>),)*
                 // `Status::OK` and `no_response()` have verdicts even without that table.
                 #[cfg(not(feature = "errno"))]
-                ERRNO => (by_number::<ERRNO>, by_context::<ERRNO>),
+                super::any::ERRNO => (super::any::without_errno, |_, base| base),
                 _ => (|_| crate::table::UNKNOWN, |_, base| base),
             }
         }
@@ -103,15 +102,6 @@ macro_rules! contexts {
 }
 
 domains! { contexts }
-
-#[cfg(all(not(feature = "errno"), any(test, not(target_pointer_width = "64"))))]
-const ERRNO: u8 = Domain::ERRNO.number();
-
-#[cfg(any(test, not(target_pointer_width = "64")))]
-#[inline]
-fn by_number<const DOMAIN: u8>(native: i32) -> Verdict {
-    classify(Domain::new(DOMAIN), native)
-}
 
 #[cfg(any(test, not(target_pointer_width = "64")))]
 #[inline]
