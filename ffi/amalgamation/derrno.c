@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_e0cbacfe6ae3
+#ifndef DERRNO_COPY_0796c127ac0c
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 

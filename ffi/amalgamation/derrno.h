@@ -40,53 +40,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_e0cbacfe6ae3
+#if defined DERRNO_H && !defined DERRNO_COPY_0796c127ac0c
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_e0cbacfe6ae3
+#define DERRNO_COPY_0796c127ac0c
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_e0cbacfe6ae3
-#define derrno_sqlite_classify derrno_sqlite_classify_e0cbacfe6ae3
-#define derrno_raft_classify derrno_raft_classify_e0cbacfe6ae3
-#define derrno_with_text derrno_with_text_e0cbacfe6ae3
-#define derrno_from_dqlite_node derrno_from_dqlite_node_e0cbacfe6ae3
-#define derrno_from_dqlite_client derrno_from_dqlite_client_e0cbacfe6ae3
-#define derrno_ok derrno_ok_e0cbacfe6ae3
-#define derrno_no_response derrno_no_response_e0cbacfe6ae3
-#define derrno_classify derrno_classify_e0cbacfe6ae3
-#define derrno_lost_includes derrno_lost_includes_e0cbacfe6ae3
-#define derrno_may_retry derrno_may_retry_e0cbacfe6ae3
-#define derrno_domain derrno_domain_e0cbacfe6ae3
-#define derrno_is derrno_is_e0cbacfe6ae3
-#define derrno_version derrno_version_e0cbacfe6ae3
-#define derrno_domain_name derrno_domain_name_e0cbacfe6ae3
-#define derrno_kind_name derrno_kind_name_e0cbacfe6ae3
-#define derrno_advice_name derrno_advice_name_e0cbacfe6ae3
-#define derrno_effect_name derrno_effect_name_e0cbacfe6ae3
-#define derrno_severity_name derrno_severity_name_e0cbacfe6ae3
-#define derrno_origin_name derrno_origin_name_e0cbacfe6ae3
-#define derrno_lost_name derrno_lost_name_e0cbacfe6ae3
-#define derrno_name derrno_name_e0cbacfe6ae3
-#define derrno_format derrno_format_e0cbacfe6ae3
-#define derrno_doubt_message derrno_doubt_message_e0cbacfe6ae3
-#define derrno_request_init derrno_request_init_e0cbacfe6ae3
-#define derrno_request_outcome derrno_request_outcome_e0cbacfe6ae3
-#define derrno_request_doubt derrno_request_doubt_e0cbacfe6ae3
-#define derrno_request_stop_reason derrno_request_stop_reason_e0cbacfe6ae3
-#define derrno_request_attempts derrno_request_attempts_e0cbacfe6ae3
-#define derrno_request_lost derrno_request_lost_e0cbacfe6ae3
-#define derrno_request_lost_leader derrno_request_lost_leader_e0cbacfe6ae3
-#define derrno_request_missing_facts derrno_request_missing_facts_e0cbacfe6ae3
-#define derrno_request_poll derrno_request_poll_e0cbacfe6ae3
-#define derrno_request_report_success derrno_request_report_success_e0cbacfe6ae3
-#define derrno_request_report_failure derrno_request_report_failure_e0cbacfe6ae3
-#define derrno_request_report_verification derrno_request_report_verification_e0cbacfe6ae3
-#define derrno_request_report_misuse derrno_request_report_misuse_e0cbacfe6ae3
-#define derrno_request_cancel derrno_request_cancel_e0cbacfe6ae3
+#define derrno_dqlite_classify derrno_dqlite_classify_0796c127ac0c
+#define derrno_sqlite_classify derrno_sqlite_classify_0796c127ac0c
+#define derrno_raft_classify derrno_raft_classify_0796c127ac0c
+#define derrno_with_text derrno_with_text_0796c127ac0c
+#define derrno_from_dqlite_node derrno_from_dqlite_node_0796c127ac0c
+#define derrno_from_dqlite_client derrno_from_dqlite_client_0796c127ac0c
+#define derrno_ok derrno_ok_0796c127ac0c
+#define derrno_no_response derrno_no_response_0796c127ac0c
+#define derrno_classify derrno_classify_0796c127ac0c
+#define derrno_lost_includes derrno_lost_includes_0796c127ac0c
+#define derrno_may_retry derrno_may_retry_0796c127ac0c
+#define derrno_domain derrno_domain_0796c127ac0c
+#define derrno_is derrno_is_0796c127ac0c
+#define derrno_version derrno_version_0796c127ac0c
+#define derrno_domain_name derrno_domain_name_0796c127ac0c
+#define derrno_kind_name derrno_kind_name_0796c127ac0c
+#define derrno_advice_name derrno_advice_name_0796c127ac0c
+#define derrno_effect_name derrno_effect_name_0796c127ac0c
+#define derrno_severity_name derrno_severity_name_0796c127ac0c
+#define derrno_origin_name derrno_origin_name_0796c127ac0c
+#define derrno_lost_name derrno_lost_name_0796c127ac0c
+#define derrno_name derrno_name_0796c127ac0c
+#define derrno_format derrno_format_0796c127ac0c
+#define derrno_doubt_message derrno_doubt_message_0796c127ac0c
+#define derrno_request_init derrno_request_init_0796c127ac0c
+#define derrno_request_outcome derrno_request_outcome_0796c127ac0c
+#define derrno_request_doubt derrno_request_doubt_0796c127ac0c
+#define derrno_request_stop_reason derrno_request_stop_reason_0796c127ac0c
+#define derrno_request_attempts derrno_request_attempts_0796c127ac0c
+#define derrno_request_lost derrno_request_lost_0796c127ac0c
+#define derrno_request_lost_leader derrno_request_lost_leader_0796c127ac0c
+#define derrno_request_missing_facts derrno_request_missing_facts_0796c127ac0c
+#define derrno_request_poll derrno_request_poll_0796c127ac0c
+#define derrno_request_report_success derrno_request_report_success_0796c127ac0c
+#define derrno_request_report_failure derrno_request_report_failure_0796c127ac0c
+#define derrno_request_report_verification derrno_request_report_verification_0796c127ac0c
+#define derrno_request_report_misuse derrno_request_report_misuse_0796c127ac0c
+#define derrno_request_cancel derrno_request_cancel_0796c127ac0c
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -837,11 +837,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_e0cbacfe6ae3(rv, failure_code, message) \
+#define derrno_from_dqlite_client_0796c127ac0c(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_e0cbacfe6ae3)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_0796c127ac0c)(derrno_rv_, failure_code, message); \
     })
 #endif
 
@@ -1135,9 +1135,9 @@ static inline uint32_t derrno_hosted_lock_(void) {
 //     case DERRNO_IN_DOUBT: // it may have been applied
 //     }
 //
-// DERRNO_FAILED means "not applied" only if the operation is true. For DERRNO_OP_SINGLE_WRITE, the
-// body makes one write, builds it inside the attempt, waits for its acknowledgment, and that write
-// is the last thing that can fail.
+// DERRNO_FAILED means "not applied" only if the operation describes the body correctly. For
+// DERRNO_OP_SINGLE_WRITE, the body makes one write, builds it inside the attempt, waits for its
+// acknowledgment, and that write is the last thing that can fail.
 //
 // Only an acknowledgment counts as a success. A call that merely queues a request, such as
 // js_PublishAsync() or zoo_acreate(), also succeeds if the server is down, so do not report its

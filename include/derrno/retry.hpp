@@ -7,9 +7,9 @@
 //     });
 //     if (result.outcome() != DERRNO_DONE) std::cerr << result.to_string() << '\n';
 //
-// DERRNO_FAILED means "not applied" only if the operation is true. For DERRNO_OP_SINGLE_WRITE, the
-// request makes one write, builds it inside the attempt, waits for its acknowledgment, and that
-// write is the last thing that can fail.
+// DERRNO_FAILED means "not applied" only if the operation describes the request correctly. For
+// DERRNO_OP_SINGLE_WRITE, the request makes one write, builds it inside the attempt, waits for its
+// acknowledgment, and that write is the last thing that can fail.
 #ifndef DERRNO_RETRY_HPP
 #define DERRNO_RETRY_HPP
 
