@@ -4,6 +4,8 @@ import io.nats.client.api.*;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -209,6 +211,8 @@ class NatsDriver extends Driver {
         rejected("JSConsumerNotFoundErr", () -> streams.getConsumerInfo("full", "none"));
         rejected("NATS_NOT_FOUND", () -> js.subscribe("nobody"));
         rejected("NATS_NO_SERVER", () -> Nats.connect(nowhere));
+        URI refusing = URI.create("http://" + nowhere);
+        inDoubt("ECONNREFUSED", () -> new Socket(refusing.getHost(), refusing.getPort()).close());
         same(1L, streams.getStreamInfo("full").getStreamState().getLastSequence());
         same(1L, bucket.get("key").getRevision());
         publishes(nc);

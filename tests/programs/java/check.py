@@ -44,6 +44,8 @@ def rules():
                     code += b"".join(map(jar.read, files))
     for rule in tomllib.loads((ROOT / "systems/clients.toml").read_text())["java"]:
         assert rule["class"].startswith("java.") or re.search(rule["class"] + ".class", names), rule
+        if rule["class"].startswith("java.net."):  # the message comes from the system
+            continue
         for part in re.split(VARIABLE, rule.get("message", "")):
             assert part.encode() in code, (part, rule)
 

@@ -1449,6 +1449,11 @@ final class Tables {
         Exceptions.rule("java.net.http.HttpTimeoutException", ERRNO.find(1101, 0), 0x6621d, false, "", "");
         Exceptions.rule("java.util.concurrent.CancellationException", ERRNO.find(125, 0), 0x7281e, false, "", "");
         Exceptions.rule("java.lang.InterruptedException", ERRNO.find(125, 0), 0x7281e, false, "", "");
+        Exceptions.rule("java.net.ConnectException", ERRNO.find(111, 0), 0x32621a, false, "Connection refused", "");
+        Exceptions.rule("java.net.ConnectException", ERRNO.find(107, 0), 0x32641c, false, "", "");
+        Exceptions.rule("java.net.NoRouteToHostException", ERRNO.find(113, 0), 0x32621a, false, "", "");
+        Exceptions.rule("java.net.SocketException", ERRNO.find(104, 0), 0x32641b, false, "Connection reset", "");
+        Exceptions.rule("java.net.SocketException", ERRNO.find(32, 0), 0x32641b, false, "Broken pipe", "");
         Exceptions.rule("org.apache.zookeeper.KeeperException$ThrottledOpException", ZOOKEEPER.find(-127, 0), 0x103621f, false, "", "");
         Exceptions.rule("org.apache.zookeeper.KeeperException$QuotaExceededException", ZOOKEEPER.find(-125, 0), 0x103a720, false, "", "");
         Exceptions.rule("org.apache.zookeeper.KeeperException$SessionClosedRequireAuthException", ZOOKEEPER.find(-124, 0), 0x143a708, false, "", "");

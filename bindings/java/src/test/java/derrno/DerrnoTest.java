@@ -5,6 +5,8 @@ import static derrno.Derrno.fromError;
 import static org.junit.jupiter.api.Assertions.*;
 
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -61,7 +63,7 @@ class DerrnoTest {
         var cycle = new Exception();
         cycle.initCause(new Exception(cycle));
         for (Throwable error : List.of(cycle, new OutOfMemoryError(), new ExecutionException(null),
-                new ConnectException("Connection refused"), // HttpURLConnection may have resent
+                new SocketException("Too many open files"),
                 new AuthorizationException("its superclass has a code"),
                 new IllegalStateException("note: Connection is Draining"),
                 new RuntimeException("Connection is Draining"),
@@ -69,6 +71,18 @@ class DerrnoTest {
             Status status = fromError(error, Fact.SENT_ONCE);
             assertTrue(status.isUnlisted() && status.isInDoubt(), error.getMessage());
             assertFalse(Derrno.mayRetry(error, Operation.READ));
+        }
+    }
+
+    @Test
+    void aFailedSocketLetsOnlyHarmlessRequestsRetry() {
+        for (Exception error : List.of(new ConnectException("Connection refused"),
+                new ConnectException(), new NoRouteToHostException(),
+                new SocketException("Connection reset"), new SocketException("Broken pipe"))) {
+            Status status = fromError(error); // HttpURLConnection may have been resending
+            assertTrue(status.isInDoubt() && !status.mayRetry(Operation.SINGLE_WRITE), "" + error);
+            assertTrue(status.mayRetry(Operation.READ), "" + error);
+            assertTrue(status.withFacts(Fact.NOT_SENT).mayRetry(Operation.SINGLE_WRITE));
         }
     }
 
