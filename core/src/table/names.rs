@@ -58,24 +58,8 @@ impl NameIndex {
         let candidate = [&self.names, &self.aliases][column]
             .bytes()
             .get(start..start.wrapping_add(name.len()))?;
-        equal(candidate, name).then_some((slot.row, meta))
+        (candidate == name).then_some((slot.row, meta))
     }
-}
-
-/// Compares two names of the same length.
-///
-/// Five overlapping words cover most names, without a call to `memcmp` or a hard-to-predict branch
-/// on the length, and [`sum`] has already loaded three of them. This takes more flash, so only
-/// 64-bit targets do it.
-#[inline(always)]
-fn equal(a: &[u8], b: &[u8]) -> bool {
-    let len = b.len();
-    if !cfg!(target_pointer_width = "64") || !matches!(len, 8..=40) {
-        return a == b;
-    }
-    let same = |end| word_to(a, end) == word_to(b, end);
-    let (second, middle, fourth) = (len.min(16), (len - 8) / 2 + 8, len.max(16) - 8);
-    same(8) && same(second) && same(middle) && same(fourth) && same(len)
 }
 
 /// Computes a fingerprint of a name. The fingerprint is the same on every target, and combines the
@@ -84,7 +68,7 @@ fn equal(a: &[u8], b: &[u8]) -> bool {
 /// Two long names may differ only in bytes that are not sampled. The generator then increases
 /// `halvings` until the fingerprints differ: a value of 1 also samples 8 bytes at each quarter of
 /// the name, a value of 2 does so at each eighth, and so on.
-#[inline(always)]
+#[inline]
 #[must_use]
 pub fn sum(name: &[u8], halvings: u32) -> u64 {
     let sum = if let (Some(first), Some(last)) = (name.first_chunk(), name.last_chunk()) {
@@ -124,27 +108,9 @@ fn mix_samples(mut sum: u64, name: &[u8], halvings: u32) -> u64 {
 const MIX: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Reads the 8 bytes before offset `end`, which must be in range.
-#[inline(always)]
+#[inline]
 fn word_to(name: &[u8], end: usize) -> u64 {
     name.get(..end)
         .and_then(<[u8]>::last_chunk)
         .map_or(0, |bytes| u64::from_le_bytes(*bytes))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_byte_of_a_name_is_compared() {
-        let name = [b'a'; 64];
-        for len in 0..name.len() {
-            for changed in 0..=len {
-                let mut other = name;
-                other[changed] = b'b';
-                let is_equal = equal(&name[..len], &other[..len]);
-                assert_eq!(is_equal, changed == len, "byte {changed} of {len}");
-            }
-        }
-    }
 }
