@@ -77,7 +77,7 @@ impl Status {
     /// violation is `sqlite::CONSTRAINT_UNIQUE` but not `sqlite::CONSTRAINT`, and a missing
     /// stream is a `jetstream` code but not `nats::NOT_FOUND`. For such categories, use
     /// [`Verdict::kind`](crate::Verdict::kind).
-    #[cfg_attr(target_pointer_width = "64", inline)]
+    #[inline]
     #[must_use]
     pub const fn code(self) -> Code {
         #[cfg(feature = "dqlite")]
@@ -144,21 +144,21 @@ impl Status {
     }
 
     /// The inverse of [`place`](Status::place).
-    #[inline(always)]
+    #[inline]
     #[must_use]
     pub const fn from_place(place: u32, native: i32) -> Status {
         Status::from_parts(Domain::new(place as u8), place >> 8, native)
     }
 
     /// Returns everything but the native number in one word: `domain | details << 8`.
-    #[inline(always)]
+    #[inline]
     #[must_use]
     pub const fn place(self) -> u32 {
         self.domain.number() as u32 | (self.context as u32) << 8 | (self.facts as u32) << 16
     }
 
     /// Returns the context's byte in the low eight bits, and the facts in the next sixteen.
-    #[inline(always)]
+    #[inline]
     #[must_use]
     pub const fn details(self) -> u32 {
         self.place() >> 8

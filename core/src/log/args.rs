@@ -26,7 +26,7 @@ macro_rules! impl_arg {
         impl Arg for $type {
             const SIGNED: bool = $signed;
 
-            #[inline(always)]
+            #[inline]
             fn to_word(self) -> u32 {
                 self as u32
             }
@@ -85,7 +85,7 @@ impl Args {
 
     /// Appends an argument. Does nothing if there are already [`MAX_ARGS`].
     #[must_use]
-    #[inline(always)]
+    #[inline]
     pub fn with<T: Arg>(self, value: T) -> Args {
         self.with_word(value.to_word(), T::SIGNED)
     }
@@ -131,14 +131,14 @@ impl Args {
             })
     }
 
-    #[inline(always)]
+    #[inline]
     pub(crate) const fn pack(self) -> PackedArgs {
         let [a, b, c, d] = self.words;
         // The highest set bit gives the length, so five bits hold both it and the signs.
         [1 << self.len | self.signed as u32, a, b, c, d]
     }
 
-    #[inline(always)]
+    #[inline]
     pub(crate) fn unpack([types, words @ ..]: PackedArgs) -> Args {
         let mut len = 0;
         while types >> len > 1 {

@@ -36,7 +36,7 @@ impl Backtrace {
     }
 
     /// Fills an empty backtrace.
-    #[inline(always)]
+    #[inline]
     pub(super) fn fill(&mut self, entries: impl Iterator<Item = u32>) {
         for (target, entry) in self.entries.iter_mut().zip(entries) {
             *target = entry & ENTRY_MASK;

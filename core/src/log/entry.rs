@@ -81,19 +81,19 @@ pub(super) struct Entry([[u8; 4]; WORDS]);
 impl Entry {
     pub(super) const EMPTY: Entry = Entry([[0; 4]; WORDS]);
 
-    #[inline(always)]
+    #[inline]
     fn get(&self, word: usize) -> u32 {
         self.0.get(word).map_or(0, |word| u32::from_le_bytes(*word))
     }
 
-    #[inline(always)]
+    #[inline]
     fn set(&mut self, word: usize, value: u32) {
         if let Some(word) = self.0.get_mut(word) {
             *word = value.to_le_bytes();
         }
     }
 
-    #[inline(always)]
+    #[inline]
     fn shape(&self, shift: usize) -> u8 {
         (self.get(SHAPE) >> shift & 0xf) as u8
     }
@@ -143,7 +143,7 @@ impl Entry {
     }
 
     /// Returns whether this is an entry of any version.
-    #[inline(always)]
+    #[inline]
     pub(super) fn has_correct_check(&self) -> bool {
         let cells = self.cells();
         cells != 0 && self.get(CHECK) == self.crc(0, SHAPE, cells * CELL_WORDS)

@@ -20,7 +20,7 @@ pub trait Wrapped {
 impl<T: ToStatus> Wrapped for T {
     const WORDS: usize = 2 + T::FIELD_WORDS;
 
-    #[inline(always)]
+    #[inline]
     fn append(&self, args: Args) -> Args {
         let status = self.status();
         self.append_fields(args.with(status.place()).with(status.native()))

@@ -132,7 +132,7 @@ struct Cursor<'a> {
 }
 
 impl Output for Cursor<'_> {
-    #[inline(always)]
+    #[inline]
     fn put(&mut self, byte: u8) {
         if let Some(target) = self.buffer.get_mut(self.len) {
             *target = byte;
@@ -140,12 +140,12 @@ impl Output for Cursor<'_> {
         }
     }
 
-    #[inline(always)]
+    #[inline]
     fn position(&self) -> usize {
         self.len
     }
 
-    #[inline(always)]
+    #[inline]
     fn bytes(&mut self) -> &mut [u8] {
         self.buffer
     }
@@ -153,18 +153,18 @@ impl Output for Cursor<'_> {
 
 #[cfg(feature = "heapless")]
 impl Output for Frame {
-    #[inline(always)]
+    #[inline]
     fn put(&mut self, byte: u8) {
         // `MAX_FRAME` is the length of the longest frame, so this cannot fail.
         let _ = self.push(byte);
     }
 
-    #[inline(always)]
+    #[inline]
     fn position(&self) -> usize {
         self.len()
     }
 
-    #[inline(always)]
+    #[inline]
     fn bytes(&mut self) -> &mut [u8] {
         self
     }
@@ -172,7 +172,7 @@ impl Output for Frame {
 
 /// Encodes a frame. During encoding, the first byte temporarily stores the position of the pending
 /// COBS code byte, which is filled in when the next zero byte is reached.
-#[inline(always)]
+#[inline]
 fn encode(record: &Record, out: &mut impl Output) {
     out.put(1);
     out.put(0);

@@ -106,7 +106,7 @@ impl<'a> Journal<'a> {
     ///
     /// [`crash_handlers!`](crate::crash_handlers) calls this for you. The result is a handle for
     /// [`log_message`](Self::log_message).
-    #[inline(always)]
+    #[inline]
     pub fn log_crash(&self, code: Status, site: u32, args: Args, backtrace: &[u32]) -> u32 {
         self.write(code, Severity::FATAL, site, &args.pack(), Some(&backtrace))
     }
@@ -121,7 +121,7 @@ impl<'a> Journal<'a> {
         self.lock(|raw| raw.log_message(crash, text));
     }
 
-    #[inline(always)]
+    #[inline]
     fn firmware(&self) -> Firmware {
         Firmware {
             version: self.version.load(Relaxed),
@@ -256,7 +256,7 @@ pub mod private {
     use crate::{Domain, Status};
 
     /// Returns the word of an argument, and whether it is signed.
-    #[inline(always)]
+    #[inline]
     pub fn arg<T: Arg>(value: T) -> (u32, bool) {
         (value.to_word(), T::SIGNED)
     }
@@ -291,7 +291,7 @@ pub mod private {
     }
 
     /// The body of the function that `journal!` exports.
-    #[inline(always)]
+    #[inline]
     pub fn dispatch(
         journal: &Journal<'_>,
         place: u32,
@@ -305,7 +305,7 @@ pub mod private {
     }
 
     /// The body of the function that `journal!` exports for crashes.
-    #[inline(always)]
+    #[inline]
     pub fn dispatch_crash(
         journal: &Journal<'_>,
         native: i32,

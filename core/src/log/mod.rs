@@ -81,7 +81,7 @@ pub use tracker::{Arrival, Tracker};
 
 /// Stops the compiler from turning an `if` into conditional moves, which a Cortex-M0 has to emulate
 /// at twice the cost.
-#[inline(always)]
+#[inline]
 fn keep_branch() {
     core::sync::atomic::compiler_fence(core::sync::atomic::Ordering::SeqCst);
 }

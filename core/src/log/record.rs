@@ -155,7 +155,7 @@ impl Record {
         (is_own && self.status == boot::stack(index)).then_some(index)
     }
 
-    #[inline(always)]
+    #[inline]
     fn shape(&self) -> u32 {
         let mut shape = self.args.len() as u32
             | u32::from(self.args.signed()) << SIGNED_SHIFT
@@ -181,7 +181,7 @@ impl Record {
     }
 
     /// Passes each field to `put`, in encoding order.
-    #[inline(always)]
+    #[inline]
     pub(super) fn for_each_field(&self, mut put: impl FnMut(u32)) {
         let (shape, native) = (self.shape(), self.status.native());
         put(shape);

@@ -630,7 +630,7 @@ fn peek_into(journal: &Journal<'_>, entry: &mut Entry) -> bool {
     record.is_some()
 }
 
-#[inline(always)]
+#[inline]
 fn read_cell<F: NorFlash>(
     flash: &mut F,
     offset: u32,
@@ -642,7 +642,7 @@ fn read_cell<F: NorFlash>(
 }
 
 /// Only the polls are watched, so that a crash in another task is not blamed on the cell.
-#[inline(always)]
+#[inline]
 async fn read_cell_async<F: AsyncNorFlash>(
     flash: &mut F,
     offset: u32,

@@ -57,7 +57,7 @@ fn in_any_domain(status: Status) -> Verdict {
 
 macro_rules! contexts {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
-        #[inline(always)]
+        #[inline]
         fn variants(domain: Domain) -> &'static Variants {
             match domain.number() {
                 $(#[cfg(feature = $feature)] $number => &crate::generated::$module::VARIANTS,)*
@@ -66,7 +66,7 @@ macro_rules! contexts {
         }
 
         #[cfg(any(test, target_pointer_width = "64"))]
-        #[inline(always)]
+        #[inline]
         fn http_numbers(domain: Domain) -> u64 {
             match domain.number() {
                 $(#[cfg(feature = $feature)] $number => const { crate::generated::$module::VARIANTS.http_numbers() },)*

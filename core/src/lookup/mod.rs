@@ -61,7 +61,7 @@ pub trait ToStatus {
 
     /// Appends the values that are logged with the code.
     #[doc(hidden)]
-    #[inline(always)]
+    #[inline]
     fn append_fields(&self, args: Args) -> Args {
         args
     }
@@ -91,7 +91,7 @@ pub trait ToStatus {
 
     /// Describes the error to the retry loop.
     #[doc(hidden)]
-    #[inline(always)]
+    #[inline]
     fn to_failure(&self) -> Failure {
         let delay_ms = self.retry_after().map_or(0, milliseconds);
         Failure::with_verdict(self.status(), self.verdict()).retry_after(delay_ms)
@@ -107,7 +107,7 @@ impl ToStatus for Status {
 impl<T: ToStatus + ?Sized> ToStatus for &T {
     const FIELD_WORDS: usize = T::FIELD_WORDS;
 
-    #[inline(always)]
+    #[inline]
     fn append_fields(&self, args: Args) -> Args {
         T::append_fields(self, args)
     }
@@ -139,7 +139,7 @@ const UNKNOWN_DOMAIN: &str = "unknown";
 
 /// Returns the registered table for a custom domain. Always returns `None` without the `custom`
 /// feature.
-#[inline(always)]
+#[inline]
 fn registered(domain: Domain) -> Option<&'static Table> {
     #[cfg(feature = "custom")]
     if domain >= Domain::FIRST_CUSTOM {
@@ -262,13 +262,13 @@ impl Status {
     }
 
     /// Returns the code's row in a registered custom table.
-    #[inline(always)]
+    #[inline]
     fn custom_row(self) -> Option<Row> {
         registered(self.table_domain())?.row_in(self.native(), self.context_number())
     }
 
     /// Returns the code's string from one column of the built-in tables, with its NUL terminator.
-    #[inline(always)]
+    #[inline]
     fn c_string(self, column: impl Fn(Domain) -> Option<&'static Strings>) -> Option<&'static str> {
         let (domain, row) = self.locate()?;
         Some(column(domain)?.with_nul(row.into()))
@@ -354,7 +354,10 @@ impl Status {
     #[inline(always)]
     #[must_use]
     pub fn with_text(self, message: impl AsRef<[u8]>) -> Status {
-        columns::rules(self.table_domain()).map_or(self, |rules| rules.refine(self, &message))
+        match columns::rules(self.table_domain()) {
+            Some(rules) => rules.refine(self, &message),
+            None => self,
+        }
     }
 
     /// Returns the code's name in the upstream system, or `None` if the code is unlisted.

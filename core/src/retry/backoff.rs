@@ -38,7 +38,6 @@ pub(super) fn pause(failures: u32, cap: u32, random: u32) -> u32 {
 /// to be random.
 ///
 /// This uses two 16-bit products because a Cortex-M0 has no 64-bit multiplication.
-#[cfg_attr(not(target_pointer_width = "64"), inline(never))]
 pub(super) fn jitter(random: u32, n: u32) -> u32 {
     // Multiplying by 2^32 / phi moves the low bits to the top. C's `rand` may provide only 15.
     let fraction = random.wrapping_mul(0x9e37_79b1) >> 16;

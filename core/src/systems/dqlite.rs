@@ -96,7 +96,7 @@ pub fn from_failure(number: i32, message: impl AsRef<[u8]>) -> Status {
     one_of(status, [DOMAIN, Domain::RAFT], Domain::SQLITE)
 }
 
-#[inline(always)]
+#[inline]
 fn may_be_count(number: i32) -> bool {
     (0..=MAX_COLUMNS).contains(&number) && number != sqlite::CONSTRAINT_TRIGGER.native()
 }
@@ -149,10 +149,9 @@ pub fn from_decoded(number: i32, message: &[u8]) -> Status {
 
 /// Returns the same status, in a way that shows the compiler that it is in one of these domains and
 /// has no facts. Firmware then links no other domain for `verdict()`.
-#[inline(always)]
+#[inline]
 fn one_of(status: Status, [first, second]: [Domain; 2], last: Domain) -> Status {
     let domain = match status.table_domain() {
-        _ if cfg!(target_pointer_width = "64") => return status,
         domain if domain == first => first,
         domain if domain == second => second,
         _ => last,
@@ -206,7 +205,7 @@ fn from_cleared_number(message: impl AsRef<[u8]>) -> Status {
 }
 
 /// Returns the code of a status whose number both dqlite's and SQLite's tables describe.
-#[cfg_attr(target_pointer_width = "64", inline)]
+#[inline]
 pub(crate) const fn shared_code(status: Status) -> Option<Code> {
     const NOT_LEADER: i32 = SQLITE_IOERR_NOT_LEADER.native();
     const LEADERSHIP_LOST: i32 = SQLITE_IOERR_LEADERSHIP_LOST.native();

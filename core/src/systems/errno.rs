@@ -196,7 +196,7 @@ impl Platform {
 
     /// Returns the code that has this number on the platform, or `None` if the platform does not
     /// define the number.
-    #[inline(always)]
+    #[inline]
     #[must_use]
     pub const fn code(&self, number: i32) -> Option<Code> {
         let mut runs = self.runs;

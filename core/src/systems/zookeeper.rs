@@ -42,10 +42,9 @@ pub const fn from_client(rc: i32, state: i32) -> Status {
     }
 }
 
-/// Handles an errno value or a dead handle. Firmware inlines this, so that `verdict()` still knows
-/// the possible domains.
-#[cfg_attr(target_pointer_width = "64", cold)]
-#[cfg_attr(not(target_pointer_width = "64"), inline(always))]
+/// Handles an errno value or a dead handle. It is inlined so that `verdict()` still knows the
+/// possible domains.
+#[inline(always)]
 const fn from_unusual(rc: i32, state: i32) -> Status {
     // These codes only say that the handle is unusable. The state of a dead handle says why.
     let is_vague = matches!(

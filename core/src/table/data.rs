@@ -74,13 +74,13 @@ impl Table {
     }
 
     /// Returns the row with this index.
-    #[inline(always)]
+    #[inline]
     pub(crate) const fn row_at(&'static self, id: u16) -> Row {
         Row { table: self, id }
     }
 
     /// Returns the strings of a column.
-    #[inline(always)]
+    #[inline]
     pub(super) const fn strings(&self, column: Column) -> &Strings {
         &self.0.strings[column as usize]
     }

@@ -142,7 +142,7 @@ impl Index {
 
 /// XORs `native` out of a sparse entry. The result is the verdict (below 2^32) if the entry is for
 /// that number, and at least 2^33 otherwise.
-#[inline(always)]
+#[inline]
 const fn residue(entry: u64, native: i32) -> u64 {
     entry ^ (native as u64) << 33
 }
@@ -156,7 +156,7 @@ const fn residue(entry: u64, native: i32) -> u64 {
 ///
 /// An entry has no room for the top bit of its number. The generator ensures that the number with
 /// that bit flipped maps to another slot.
-#[inline(always)]
+#[inline]
 const fn choose(entry: u64, native: i32, dense: u32) -> u32 {
     let (residue, dense) = (residue(entry, native), dense as u64 | 1 << 32);
     (if residue < dense { residue } else { dense }) as u32

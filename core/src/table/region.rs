@@ -18,7 +18,7 @@ pub const DELEGATE: u32 = u32::MAX;
 
 impl Region {
     /// Returns the only slot that can contain this number.
-    #[inline(always)]
+    #[inline]
     #[must_use]
     pub const fn slot(&self, native: i32) -> usize {
         let hash = (native as u32 as u64).wrapping_mul(self.factor) >> 32;

@@ -17,7 +17,7 @@ impl Row {
     }
 
     /// Returns the row's string in the given column.
-    #[inline(always)]
+    #[inline]
     fn string(&self, column: Column) -> &'static str {
         match self.table.strings(column).get(self.id as usize) {
             Some(string) => string,

@@ -112,7 +112,7 @@ impl Rule {
 
     /// Returns the status that the rule selects.
     #[allow(dead_code)] // depends on the enabled systems
-    #[inline(always)]
+    #[inline]
     pub(crate) const fn status(self, domain: Domain) -> Status {
         Status::from_parts(domain, self.context as u32, self.native)
     }
@@ -135,7 +135,7 @@ impl Worded {
     }
 
     /// Returns `false` only if the number has no rules.
-    #[inline(always)]
+    #[inline]
     pub(crate) const fn may_contain(&self, number: i32) -> bool {
         let byte = number as u8 as usize;
         self.0[byte / 32] >> (byte % 32) & 1 != 0
@@ -223,7 +223,7 @@ impl Rules {
 }
 
 /// Returns whether the whole of `text` has a wording. `None` also means that it does not.
-#[inline(always)]
+#[inline]
 fn matches(wording: &[u8], parts: u8, text: &[u8]) -> Option<bool> {
     let (first, mut middle) = split_part(wording)?;
     if parts == 1 {
@@ -248,7 +248,7 @@ fn matches(wording: &[u8], parts: u8, text: &[u8]) -> Option<bool> {
 }
 
 /// Returns the first part of a wording, and the parts after it.
-#[inline(always)]
+#[inline]
 fn split_part(wording: &[u8]) -> Option<(&[u8], &[u8])> {
     let (len, rest) = wording.split_first()?;
     rest.split_at_checked(usize::from(*len))
@@ -277,10 +277,10 @@ fn same(a: &[u8], b: &[u8]) -> bool {
 }
 
 /// Returns the whole words of two texts, in pairs.
-#[inline(always)]
+#[inline]
 fn word_pairs<'a>(mut a: &'a [u8], mut b: &'a [u8]) -> impl Iterator<Item = (Word, Word)> {
     core::iter::from_fn(
-        #[inline(always)]
+        #[inline]
         move || {
             let (left, right);
             ((left, a), (right, b)) = (a.split_first_chunk()?, b.split_first_chunk()?);
@@ -302,7 +302,7 @@ fn same_word<const N: usize>(a: Option<&[u8; N]>, b: Option<&[u8; N]>) -> bool {
 }
 
 /// Returns the text after the first occurrence of `part`, ignoring case.
-#[inline(always)]
+#[inline]
 fn after<'a>(mut text: &'a [u8], part: &[u8]) -> Option<&'a [u8]> {
     loop {
         text = text.get(skippable(text, part)?..)?;

@@ -57,7 +57,7 @@ impl Strings {
     }
 
     /// Returns string `i` including its NUL terminator, with `trim` bytes removed from the end.
-    #[inline(always)]
+    #[inline]
     fn slice(&self, i: usize, trim: usize) -> Option<&'static str> {
         // Reading the later offset first lets the compiler drop the second bounds check.
         let (next, start) = (self.starts.get(i + 1)?, self.starts.get(i)?);

@@ -60,7 +60,7 @@ impl Variants {
     }
 
     /// Returns the bit that stands for a number in a set. Many numbers share it.
-    #[inline(always)]
+    #[inline]
     pub(crate) const fn bit(native: i32) -> u64 {
         1 << (native as u32 % u64::BITS)
     }
@@ -109,7 +109,7 @@ pub struct Numbers {
 
 #[cfg(feature = "sqlstate")]
 impl Numbers {
-    #[inline(always)]
+    #[inline]
     pub(crate) fn contains(&self, native: i32) -> bool {
         self.slots.get(self.perfect.slot(native as u32 as u64)) == Some(&native)
     }

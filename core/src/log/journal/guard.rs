@@ -86,7 +86,7 @@ impl Guard<'_> {
     }
 
     /// Runs `read`, which reads a cell or polls such a read.
-    #[inline(always)]
+    #[inline]
     pub(in crate::log) fn watch<T>(self, cell: usize, read: impl FnOnce() -> T) -> T {
         self.0[READING].set(cell as u32 ^ TAG);
         let result = read();

@@ -27,7 +27,7 @@ pub(super) const ORDER_SHIFT: u32 = 8;
 
 /// Returns the level of an event, which decides what a full journal or store keeps. Level 0 marks a
 /// free slot.
-#[inline(always)]
+#[inline]
 pub(in crate::log) const fn level(severity: Severity) -> u32 {
     severity.number() as u32 + 1
 }
@@ -40,7 +40,7 @@ pub(in crate::log) const CRASH: u32 = FATAL + 1;
 pub(in crate::log) const DATE: u32 = CRASH + 1;
 
 /// Returns whether a level is that of a fatal event.
-#[inline(always)]
+#[inline]
 #[must_use]
 pub const fn is_fatal(level: u32) -> bool {
     matches!(level, FATAL | CRASH)
@@ -63,14 +63,14 @@ impl Word {
         Word(AtomicU32::new(0))
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn get(&self) -> u32 {
         self.0.load(Ordering::Relaxed)
     }
 
     /// Stores a value. The stores happen in program order, because recovery after a reset depends
     /// on that order.
-    #[inline(always)]
+    #[inline]
     pub(super) fn set(&self, value: u32) {
         #[cfg(test)]
         super::tests::before_store();
@@ -95,7 +95,7 @@ impl Counter {
         self.get_inline()
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn get_inline(&self) -> u32 {
         let [a, b, c] = &self.0;
         let a = a.get();
@@ -230,29 +230,29 @@ impl Slot {
         fill(&self.0, next);
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn get(&self, index: usize) -> u32 {
         self.0.get(index).map_or(0, Word::get)
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn set(&self, index: usize, value: u32) {
         if let Some(word) = self.0.get(index) {
             word.set(value);
         }
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn level(&self) -> u32 {
         self.get(META) & LEVEL_MASK
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn count(&self) -> u32 {
         self.get(TALLY) >> COUNT_SHIFT
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn firmware(&self) -> Firmware {
         Firmware {
             version: self.get(VERSION),
@@ -283,12 +283,12 @@ impl Slot {
         self.computed_check(self.get(META)) == self.get(CHECK)
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn is_free(&self) -> bool {
         self.get(META) == 0
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn free(&self) {
         self.set(META, 0);
         self.set(CHECK, 0);
@@ -317,7 +317,7 @@ impl Checksum {
         diagonals: 0,
     };
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn add(self, word: u32) -> Checksum {
         Checksum {
             columns: self.columns ^ word,
@@ -325,7 +325,7 @@ impl Checksum {
         }
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn finish(self) -> u32 {
         self.diagonals ^ self.diagonals.rotate_right(1) ^ self.columns.rotate_right(15)
     }
@@ -376,7 +376,7 @@ pub(super) fn copy(to: &[Word], from: &[Word]) {
 }
 
 /// Converts a native code to a slot's key, or a key back to the native code.
-#[inline(always)]
+#[inline]
 pub(super) fn key_of(place: u32, native: u32, site: u32) -> u32 {
     // The search for a repeated event compares only this word. XOR is its own inverse, so the
     // native code needs no word of its own.
@@ -385,18 +385,18 @@ pub(super) fn key_of(place: u32, native: u32, site: u32) -> u32 {
 
 /// Returns the site of a crash's attachments. They must be merged exactly when their crashes are,
 /// so it is a hash of what distinguishes crashes.
-#[inline(always)]
+#[inline]
 pub(in crate::log) fn piece_site(code: Status, site: u32, args: &PackedArgs) -> u32 {
     key_of(place_of(code), code.native() as u32, site) ^ args[1] ^ args[2].rotate_left(u16::BITS)
 }
 
 /// Packs the domain and the context of a code into one word.
-#[inline(always)]
+#[inline]
 pub(in crate::log) const fn place_of(code: Status) -> u32 {
     code.place()
 }
 
-#[inline(always)]
+#[inline]
 pub(in crate::log) const fn code_of(place: u32, native: u32) -> Status {
     Status::from_place(place, native as i32)
 }
