@@ -5,7 +5,7 @@ use std::process::Command;
 
 use derrno_tests::block;
 use derrno_tests::catalog::code_count;
-use derrno_tests::workspace::{root, run, scratch};
+use derrno_tests::workspace::{root, run, scratch, target_path};
 
 use derrno_tests::board::{BOARDS, Board, cross_cargo};
 use derrno_tests::elf::Elf;
@@ -299,6 +299,18 @@ fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
     assert!(program("messages").flash_contains(message));
 }
 
+/// Returns the sorted names of the domains whose tables a program contains.
+fn linked_domains(elf: &Elf) -> Vec<&'static str> {
+    let names = derrno::Domain::ALL.iter().map(|domain| domain.name());
+    // A mangled symbol has the length of each part of its path before that part.
+    let mut linked = Vec::from_iter(names.filter(|name| {
+        let module = format!("9generated{}{name}", name.len());
+        elf.symbols().any(|symbol| symbol.contains(&module))
+    }));
+    linked.sort_unstable();
+    linked
+}
+
 /// Every system is enabled, so only the optimizer keeps the other tables out. That is fragile: one
 /// call that is no longer inlined hides the domain, and then all tables are linked.
 #[test]
@@ -314,19 +326,34 @@ fn an_adapter_links_only_the_tables_that_it_can_return() {
         let program = |name: &str| Elf::read(&board.build().join(format!("size-{name}")));
         for (adapter, domains, limit) in adapters {
             let elf = program(&format!("adapter-{adapter}"));
-            let names = derrno::Domain::ALL.iter().map(|domain| domain.name());
-            // A mangled symbol has the length of each part of its path before that part.
-            let mut linked = Vec::from_iter(names.filter(|name| {
-                let module = format!("9generated{}{name}", name.len());
-                elf.symbols().any(|symbol| symbol.contains(&module))
-            }));
-            linked.sort_unstable();
             let bytes = elf.flash_bytes() - program("nothing").flash_bytes();
             println!("{adapter}, {}: {bytes} bytes", board.target);
-            assert_eq!(linked, domains, "{adapter}, {}", board.target);
+            assert_eq!(linked_domains(&elf), domains, "{adapter}, {}", board.target);
             assert!(bytes <= limit, "{adapter}, {}: {bytes} bytes", board.target);
         }
     }
+}
+
+const DOMAINS_OF_CALL_SITES: [&str; 4] = ["errno", "lwip", "redis", "zookeeper"];
+
+#[test]
+fn several_call_sites_link_only_their_tables() {
+    for board in &BOARDS {
+        let linked = linked_domains(&Elf::read(&board.build().join("size-call-sites")));
+        assert_eq!(linked, DOMAINS_OF_CALL_SITES, "{}", board.target);
+    }
+}
+
+/// With `opt-level = "z"`, the compiler inlines little that is not marked `inline(always)`.
+#[test]
+fn the_smallest_profile_links_the_same_tables() {
+    let board = &BOARDS[0];
+    let mut cargo = cross_cargo(board.target, "build");
+    cargo.current_dir(root("tests/programs/firmware/rust"));
+    run(cargo.args(["--profile=smallest", "--bin=size-call-sites"]));
+    let program = format!("firmware/{}/smallest/size-call-sites", board.target);
+    let linked = linked_domains(&Elf::read(&target_path(&program)));
+    assert_eq!(linked, DOMAINS_OF_CALL_SITES);
 }
 
 #[test]
