@@ -123,9 +123,10 @@ impl ZooKeeper {
     /// for a name, use data that identifies the caller.
     ///
     /// # Errors
-    /// Unless the error is in doubt, this call created nothing. If the node has other data, the
-    /// error is the client's `NodeExists`, even after a lost response. An invalid path or a request
-    /// above [the size limit](Self::max_request_size) fails before anything is sent.
+    /// Unless the error is in doubt, this call created nothing. If the node is ephemeral or has
+    /// other data, the error is the client's `NodeExists`, even after a lost response. An invalid
+    /// path or a request above [the size limit](Self::max_request_size) fails before anything is
+    /// sent.
     ///
     /// # Limits
     /// If a response is lost, and another client deletes the node before the resend, it is created
@@ -144,6 +145,7 @@ impl ZooKeeper {
             let client = self.client().await?;
             client.sync(path).await?; // this server may be behind the leader
             Ok(match client.get_data(path).await? {
+                (_, stat) if stat.ephemeral_owner != 0 => Verification::RuledOut,
                 (stored, stat) if stored == data => Verification::Found(stat),
                 (_, stat) if stat.version == 0 => Verification::RuledOut,
                 _ => Verification::NotFound, // a change hides who created the node

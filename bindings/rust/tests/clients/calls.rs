@@ -7,7 +7,7 @@ use async_nats::jetstream::stream::Config;
 use derrno::retry::StopReason;
 use derrno::{Kind, ToStatus};
 use derrno_clients::{Error, JetStream, Resume, RetryError, ZooKeeper};
-use zookeeper_client::{Acls, Client, LockPrefix};
+use zookeeper_client::{Acls, Client, CreateMode, LockPrefix};
 
 use crate::proxy::{ACK, Fault, ZOOKEEPER};
 
@@ -80,6 +80,21 @@ async fn bad_input_fails_before_anything_is_sent() {
             .unwrap_err()
             .in_doubt()
     );
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn an_ephemeral_node_is_not_taken_for_the_persistent_one() {
+    let zk = zookeeper("/ephemeral").await;
+    let client = zk.client().await.unwrap();
+    let ephemeral = CreateMode::Ephemeral.with_acls(Acls::anyone_all());
+    client.create("/a", b"same", &ephemeral).await.unwrap();
+    assert!(!zk.create_once("/a", b"same").await.unwrap_err().in_doubt());
+
+    // No change can make the node persistent, so a change hides nothing.
+    client.set_data("/a", b"same", None).await.unwrap();
+    let error = zk.resumed().create_once("/a", b"same").await.unwrap_err();
+    assert!(!error.in_doubt(), "{error}");
 }
 
 #[tokio::test]
