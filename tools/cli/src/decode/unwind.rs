@@ -76,8 +76,8 @@ impl Display for Stop {
                  pointers make it do so"
             }
             Stop::NoReturnAddress => {
-                "the stack has no return address here; it is a task's first function, or the stack \
-                 was overwritten or could not be read"
+                "there is no return address, which is normal for a task's first function; anywhere \
+                 else, the stack was overwritten or could not be read"
             }
             Stop::WrongCall => "the next return address is not that of a call to this function",
             Stop::OutsideCode => {
