@@ -78,7 +78,7 @@ pub const fn lost(lost: Lost) -> &'static str {
 /// Returns a label and the retry loop's first step after a failure for three common operations.
 pub fn first_steps(verdict: Verdict) -> impl Iterator<Item = (&'static str, String)> {
     [
-        ("a plain request", Operation::SINGLE_WRITE),
+        ("a single write", Operation::SINGLE_WRITE),
         ("an idempotent request", Operation::IDEMPOTENT),
         ("a whole transaction", Operation::SINGLE_WRITE.transaction()),
     ]
