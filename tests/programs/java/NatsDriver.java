@@ -144,8 +144,10 @@ class NatsDriver extends Driver {
                 throw wrapper.getCause();
             }
         });
-        Connection nc = proxy(Connection.class, (self, method, arguments) ->
-                method.getName().equals("keyValue") ? faulty : method.invoke(connection, arguments));
+        Connection nc = proxy(Connection.class, (self, method, arguments) -> {
+            boolean opensBucket = method.getName().equals("keyValue");
+            return opensBucket ? faulty : method.invoke(connection, arguments);
+        });
         return RetryingJetStream.of(nc).withTimeout(timeout).keyValue(bucket.getBucketName());
     }
 
