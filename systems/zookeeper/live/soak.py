@@ -99,8 +99,12 @@ def libzookeeper(hosts, read_only):
 
 @contextlib.contextmanager
 def recipe(hosts, name):
-    # Only `Lock` and `client.retry` use this setting. The recipes' calls are sent once.
-    client = KazooClient(hosts, command_retry=KazooRetry(max_tries=-1, max_delay=0.3))
+    client = KazooClient(
+        hosts,
+        connection_retry={"max_tries": -1, "max_delay": 1},  # as the guide advises
+        # Only `Lock` and `client.retry` use this setting. The recipes' calls are sent once.
+        command_retry=KazooRetry(max_tries=-1, max_delay=0.3),
+    )
     zk = derrno.ZooKeeper(client)
 
     def create(value):
