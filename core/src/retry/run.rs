@@ -58,7 +58,7 @@ pub fn retry<T, E: ToStatus>(
 /// An attempt's error must implement [`ToStatus`]. Convert any other with `map_err`, or use
 /// `derrno-clients`, which accepts the errors of client libraries and of `anyhow`.
 ///
-/// *Failed* means "not applied" only if the [`Operation`] is true of the whole attempt. If the
+/// *Failed* means "not applied" only if the [`Operation`] describes the whole attempt. If the
 /// options [contradict each other](Options), nothing is sent.
 ///
 /// The loop succeeds only with a value from `send` or `verify`. An error such as "duplicate
