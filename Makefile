@@ -70,7 +70,7 @@ bench-python: setup-verify ## time the Python package with a release wheel (not 
 	rm -rf $(BENCH)/python
 	$(PYTHON)/bin/maturin build -q --release -m bindings/python/Cargo.toml --target-dir $(BUILD) -o $(BENCH)/python
 	$(PYTHON)/bin/python $(PIP_INSTALL) --target $(BENCH)/python $(BENCH)/python/derrno-*.whl
-	PYTHONPATH=$(BENCH)/python PYTHONPYCACHEPREFIX=$(BENCH)/python/cache $(PYTHON)/bin/python benches/python.py > $(BUILD)/python.md
+	PYTHONDONTWRITEBYTECODE= PYTHONPATH=$(BENCH)/python PYTHONPYCACHEPREFIX=$(BENCH)/python/cache $(PYTHON)/bin/python benches/python.py > $(BUILD)/python.md
 	mv $(BUILD)/python.md benches/PYTHON.md
 
 bench-retry: setup-verify ## time the retry loop on real servers (5 minutes, not in CI); rewrites benches/RETRY.md
