@@ -23,7 +23,7 @@ class Servers(Backend):
     framing = "zookeeper"
     reconnects_when_idle = True
     short_timeout_ms = 4000
-    absent = NO_COMMIT
+    absent = NO_COMMIT | {"repeated": "the caller chooses no key"}
 
     def __init__(self, directory):
         logging.getLogger("kazoo").setLevel(logging.CRITICAL)
@@ -36,7 +36,7 @@ class Servers(Backend):
         self.zk.start(TIMEOUT)
 
     def prepare(self, cell):
-        for suffix in "/lock", "/data", "-tokens":
+        for suffix in "/lock", "/data":
             self.zk.retry(self.zk.ensure_path, f"/{cell.name}{suffix}")
         return cell.name
 

@@ -131,11 +131,11 @@ class Cell:
         return outcome
 
     def finish(self, plain_too=False):
-        """Waits for the outcome, which must be done for a recipe."""
+        """Waits for the outcome, which must be done for a recipe, unless its lock is lost."""
         outcome = self.outcome()
         if outcome == DONE or (self.kind == PLAIN and not plain_too):
             return outcome
-        if self.kind == LOCKED and not self.backend.holds_lock(self):
+        if self.kind == LOCKED and outcome == FAILED and not self.backend.holds_lock(self):
             return outcome
         raise NoProgress(f"the outcome is '{outcome}', but the write could have been done")
 

@@ -36,9 +36,10 @@ def applies(name, client, write):
     if name == "slow_refusal":
         return client.writes[write] == PLAIN
     if name in ("rival", "rival_reply_lost"):
-        is_create_once = (client.system, write) == ("zookeeper", RECIPE)
-        return is_create_once or write.startswith(("create", "claim"))
-    return name != "repeated" or client.writes[write] == RECIPE
+        return write == "create"
+    if name == "repeated":  # a bucket's create chooses its own ID
+        return client.writes[write] == RECIPE and write != "create"
+    return True
 
 
 def observe(cell, what, happened, unless=lambda: False):
