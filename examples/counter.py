@@ -12,7 +12,7 @@ import threading
 import derrno
 from kazoo.client import KazooClient
 
-SET = (5).to_bytes(4, "big")  # the opcode of setData
+WRITES = [opcode.to_bytes(4, "big") for opcode in (5, 14)]  # setData and multi
 
 
 async def frame(stream):
@@ -35,8 +35,8 @@ async def lossy(server):
             server_out.write(await frame(client_in))  # the connect request
             while True:
                 request = await frame(client_in)
-                writes += request[8:12] == SET
-                if request[8:12] == SET and writes % 5 == 0:
+                writes += request[8:12] in WRITES
+                if request[8:12] in WRITES and writes % 5 == 0:
                     dropped.add(request[4:8])
                 server_out.write(request)
 
@@ -77,5 +77,6 @@ client = KazooClient(hosts)
 client.start()
 print("| 40 times `counter += 1` | done | in doubt | the server has |\n| --- | --- | --- | --- |")
 print("| kazoo's own retry | {} | {} | **{}** |".format(*count(client, "/with-kazoo")))
-print("| with derrno | {} | {} | **{}** |".format(*count(derrno.ZooKeeper(client), "/with-derrno")))
+zk = derrno.ZooKeeper(client, "/receipts")
+print("| with derrno | {} | {} | **{}** |".format(*count(zk, "/with-derrno")))
 client.stop()

@@ -68,15 +68,17 @@ __all__ = [
 # A wrapper imports its client, which may not be installed, so it is loaded on first use and is not
 # in `__all__`.
 if TYPE_CHECKING:
+    from ._bucket import KeyValue as KeyValue
     from ._nats import JetStream as JetStream
-    from ._nats import KeyValue as KeyValue
     from ._nats import Nats as Nats
     from ._zookeeper import ZooKeeper as ZooKeeper
 else:
 
     def __getattr__(name):
-        if name in ("JetStream", "KeyValue", "Nats"):
+        if name in ("JetStream", "Nats"):
             from . import _nats as module
+        elif name == "KeyValue":
+            from . import _bucket as module
         elif name == "ZooKeeper":
             from . import _zookeeper as module
         else:

@@ -79,11 +79,13 @@ class Resume(NamedTuple):
     """What a ready-made call needs to resume a write. It survives a round trip through JSON.
 
     `id` is the write's ID, and `first_sent` is the value of `time.time()` when, or before, the
-    first copy that may have been applied was sent.
+    first copy that may have been applied was sent. For a write to a bucket, `revision` is the one
+    that it replaces, or 0 for a key that does not exist.
     """
 
     id: str
     first_sent: float
+    revision: int | None = None
 
 
 class InDoubt(LoopInDoubt):
@@ -91,13 +93,11 @@ class InDoubt(LoopInDoubt):
 
     `__cause__` is the last exception, if there was one, and `status` is that of the last attempt.
     `stop_reason` says why the loop stopped, and `doubt` says why one of the `attempts` may have
-    been applied. `resume` is set by the ready-made calls that give a write an ID.
+    been applied. An exactly-once write sets `resume` for NATS, and `receipt` for ZooKeeper.
     """
 
-    __slots__ = ("_run",)  # a slot is not pickled
-
     resume: Resume | None = None
-    _run: _Run
+    receipt: str | None = None
 
     def __init__(
         self, message: str, stop_reason: StopReason, attempts: int, status: Status, doubt: Doubt
@@ -112,6 +112,15 @@ class InDoubt(LoopInDoubt):
 
 class Cancelled(Exception):
     """Raised if a request stopped before its first attempt, and was not applied."""
+
+
+class Stop(Exception):
+    """Ends a ready-made call that is in doubt. It is raised by `verify`, or by an attempt that has
+    sent nothing.
+    """
+
+    def __init__(self, reason: StopReason, description: str) -> None:
+        self.ending = reason, description
 
 
 def stop_reason(error: BaseException) -> StopReason | None:
@@ -155,8 +164,8 @@ class Attempt:
     _entered = False
     _outer: BaseException | None = None  # what the caller was handling before the attempt
 
-    def __init__(self, run: _Run, began: int) -> None:
-        self._run, self._began = run, began
+    def __init__(self, run: _Run) -> None:
+        self._run = run
         self._commits: list[object] = []
         self.number: int = run.attempts
 
@@ -450,7 +459,7 @@ class _Run:
     note = ""
     inner_doubt = False  # a nested loop ended in doubt, which the engine ignores for a read
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
-    earlier_attempts = 0  # those of the request that this one continues
+    stop: Stop | None = None
 
     def __init__(
         self,
@@ -460,37 +469,22 @@ class _Run:
         first: _Failure | None = None,
     ) -> None:
         self.options, self.args, self.kwargs = options, args, kwargs
-        self.began = first.began if first else self.now()
+        began = first.began if first else self.now()
         # The key has kept aging since `key_age` was stated.
         aged = time.monotonic() - options._created
-        self.request = Request(options._options, options._budget, aged, self.began)
-        self.doubt_began: int | None = None  # when the first attempt that is in doubt began
+        self.request = Request(options._options, options._budget, aged, began)
         if first:
-            self.request.poll(self.began)
-            attempt = self.attempt = Attempt(self, self.began)
+            self.request.poll(began)
+            attempt = self.attempt = Attempt(self)
             attempt.error, attempt._commits = first.error, first.commits
             attempt._entered, attempt._outer = True, sys.exc_info()[1]
 
-    def continuing(self, earlier: _Run | None) -> _Run:
-        """Counts the attempts of an earlier request as this one's."""
-        if earlier:
-            self.earlier_attempts, self.failed = earlier.attempts, earlier.failed
-            self.error, self.status = earlier.error, earlier.status
-        return self
-
     @property
     def attempts(self) -> int:
-        return self.earlier_attempts + self.request.attempts
+        return self.request.attempts
 
     def now(self) -> int:
         return (_now() + self.skipped_ms) & _CLOCK_MASK
-
-    def since(self, then: int) -> float:
-        """Returns the seconds since `then`, rounded up because the clock counts milliseconds."""
-        return (((self.now() - then) & _CLOCK_MASK) + 1) / 1000
-
-    def key_age(self) -> float:
-        return self.since(self.began if self.doubt_began is None else self.doubt_began)
 
     def run(self, send: Callable[[], R]) -> R:
         for attempt in self:
@@ -553,13 +547,16 @@ class _Run:
         try:
             if self.attempt and not self.attempt._entered:
                 raise RuntimeError("put the request in a `with attempt:` block")
+            if self.attempt and isinstance(self.attempt.error, Stop):
+                request.cancel_unsent(self.now())
+                raise self.attempt.error
             if self.attempt and self.attempt.error is not None:
                 self.report(self.attempt, self.attempt.error, unsent=False)
             while True:
                 if self.is_cancelled():
                     request.cancel()
-                now, attempts = self.now(), self.attempts
-                step, ms = request.poll(now)
+                attempts = self.attempts
+                step, ms = request.poll(self.now())
                 if step == "finished":
                     return None
                 if step == "wait":
@@ -567,7 +564,7 @@ class _Run:
                 elif step == "verify":
                     request.report_verification(await self.verify(), self.now(), _random())
                 elif self.attempts == attempts or await self.announce_resend():
-                    attempt = Attempt(self, now)
+                    attempt = Attempt(self)
                     try:
                         await self.reconnect(attempt)
                     except Exception as error:
@@ -575,6 +572,10 @@ class _Run:
                     else:
                         self.attempt = attempt
                         return attempt
+        except Stop as stop:
+            request.cancel()
+            self.stop, self.note = stop, ""
+            return None
         except Exception as error:  # It must not hide the doubt, so it goes through `finish`.
             request.cancel()
             self.error, self.note = error, f"the loop was interrupted by {error!r}"
@@ -634,14 +635,14 @@ class _Run:
                 status = status.with_facts(Facts.SEVERAL_STEPS)
         status = request.report_failure(status, unsent, delay or 0, self.now(), _random())
         self.status = attempt.status = status
-        if request.doubt and self.doubt_began is None:
-            self.doubt_began = attempt._began
 
     async def verify(self) -> str | Status:
         assert self.options._verify
         try:
-            await self.reconnect(self.attempt or Attempt(self, self.now()))
+            await self.reconnect(self.attempt or Attempt(self))
             answer = await self.call(self.options._verify, *self.args, **self.kwargs)
+        except Stop:
+            raise
         except Exception as error:
             self.note = f"the last verification raised {error!r}"
             return self.classify(error)
@@ -663,7 +664,8 @@ class _Run:
         """Raises an exception unless the request succeeded."""
         if (stopped := self.request.stop_reason) is None:
             return
-        (reason, description), attempts, error = stopped, self.attempts, self.error
+        reason, description = self.stop.ending if self.stop else stopped
+        attempts, error = self.attempts, self.error
         doubt = Doubt.UNKNOWN if self.inner_doubt else Doubt(self.request.doubt)
         summary = f"after {attempts} attempt{'s' * (attempts != 1)} ({description})"
         note = f"; {self.note}" if self.note else ""
@@ -683,9 +685,7 @@ class _Run:
             message += f". {doubt_message(doubt.value)}"
             if missing := self.request.missing_facts:
                 message += f" Facts that would settle this, if true: {missing}."
-        in_doubt = InDoubt(f"in doubt {summary}: {message}", reason, attempts, status, doubt)
-        in_doubt._run = self
-        raise in_doubt from error
+        raise InDoubt(f"in doubt {summary}: {message}", reason, attempts, status, doubt) from error
 
 
 _SECONDS = int, float, type(None)

@@ -5,12 +5,11 @@ from __future__ import annotations
 import math
 import os
 import re
-import time
 from collections.abc import Callable
 from typing import Any
 
 from ._facts import Facts
-from ._retry import Attempt, InDoubt, Resume, check_seconds, retry
+from ._retry import Attempt, check_seconds, retry
 from ._words import Operation
 
 DEFAULT_TIMEOUT = 30  # seconds
@@ -49,10 +48,14 @@ def check_wait(name: str, seconds: float) -> None:
         raise ValueError(f"{name} must be a positive and finite number of seconds, not {seconds!r}")
 
 
+def random_id() -> str:
+    return os.urandom(_ID_BYTES).hex()
+
+
 def checked_id(id: str | None) -> str:
     """Returns a valid ID, which is random if none is given."""
     if id is None:
-        return os.urandom(_ID_BYTES).hex()
+        return random_id()
     if not isinstance(id, str):
         raise TypeError(f"the ID must be a str, not {type(id).__name__}")
     if not _is_safe_id(id):
@@ -63,15 +66,3 @@ def checked_id(id: str | None) -> str:
 def check_bytes(data: object) -> None:
     if not isinstance(data, bytes):
         raise TypeError(f"the data must be bytes, not {type(data).__name__}")
-
-
-def check_identifies(data: bytes) -> None:
-    check_bytes(data)
-    if not data:
-        raise ValueError("the data is empty, but must identify the caller")
-
-
-def resumable(doubt: InDoubt, id: str) -> InDoubt:
-    # The time is read before the age, so that a delay between the two makes the key older.
-    doubt.resume = Resume(id, time.time() - doubt._run.key_age())
-    return doubt

@@ -1,4 +1,4 @@
-"""Tests what the fault matrix does not of derrno's wrappers for nats-py.
+"""Tests what the explorer does not of derrno's wrappers for nats-py.
 
 See servers.py for the arguments.
 """
@@ -16,7 +16,6 @@ import derrno
 import nats
 import servers
 from derrno import InDoubt
-from link import until
 from nats.js.errors import KeyWrongLastSequenceError
 from process import TIMEOUT
 
@@ -88,23 +87,35 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
             self.assertEqual((doubt.stop_reason, doubt.resume), ("dedup_window", late))
         self.assertEqual(await self.stored(), 1)
 
-    async def test_a_short_window_ends_the_resends(self):
-        async def forget():  # waits until the stream has forgotten a later ID
-            probe = {"Nats-Msg-Id": "probe"}
-            await self.js.publish("probe", headers=probe)
-            while (await self.js.publish("probe", headers=probe)).duplicate:
-                await asyncio.sleep(0.01)
+    async def test_concurrent_calls_share_one_lookup(self):
+        async def lose_first_reply(subject, *arguments):
+            ack = await publish(subject, *arguments)
+            if ack.duplicate:
+                return ack
+            await all_stored.wait()
+            raise nats.errors.TimeoutError
 
-        await self.js.add_stream(name="short", subjects=["short", "probe"], duplicate_window=0.1)
-        after_next(self.js.client, "publish", forget)
-        doubt = await self.raised(InDoubt, self.js.publish("short"))
-        self.assertEqual((doubt.stop_reason, doubt.attempts), ("dedup_window", 1))
+        calls, publish = 200, self.js.client.publish
+        all_stored, self.js.client.publish = asyncio.Barrier(calls), lose_first_reply
+        await self.js.add_stream(name="many", subjects=["many.*.>"])
+        for _ in range(2):  # a later call does not rely on an earlier lookup
+            before = self.nc.stats["out_msgs"]
+            await asyncio.gather(*(self.js.publish(f"many.{n}.a.b") for n in range(calls)))
+            self.assertEqual(self.nc.stats["out_msgs"] - before, 2 * calls + 2)
 
     async def test_nothing_is_resent_without_a_window(self):
         after_next(self.js.client, "publish", lambda: self.js.client.delete_stream(self.name))
         doubt = await self.raised(InDoubt, self.js.publish(self.name))
-        self.assertEqual((doubt.stop_reason, doubt.attempts), ("dedup_window", 1))
+        self.assertEqual(doubt.stop_reason, "dedup_window")
+        self.assertRegex(str(doubt), "dedup_window.*STREAM.INFO")
         await self.raised(InDoubt, self.js.publish(self.name, resume=doubt.resume))
+
+    async def test_a_message_has_its_headers_and_one_id(self):
+        headers = {"Trace": "1", "Nats-Msg-Id": "a"}
+        await self.raised(ValueError, self.js.publish(self.name, headers=headers, id="b"))
+        ack = await self.js.publish(self.name, stream=self.name, headers=headers)
+        self.assertEqual((await self.js.get_msg(self.name, ack.seq)).headers["Trace"], "1")
+        self.assertEqual(len(headers), 2)
 
     async def test_the_headers_count_towards_the_size_limit(self):
         payload = bytes(self.nc.max_payload - len("NATS/1.0\r\nNats-Msg-Id: a\r\n\r\n"))
@@ -115,54 +126,33 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
         js = self.wrapper(facts=derrno.Facts.UNREPLICATED)
         await self.raised(nats.js.errors.BadRequestError, js.add_stream(name=self.name, max_msgs=1))
 
-    async def test_a_rival_that_wins_the_race_is_a_failure(self):
-        after_next(self.kv.client, "update", lambda: self.rival.create("a", b"rival"), False)
-        await self.raised(KeyWrongLastSequenceError, self.kv.create("a", b"ours"))
-        await self.rival.put("a", b"renewed")
-        await self.raised(KeyWrongLastSequenceError, self.kv.create("a", b"ours"))
+    async def test_a_conflict_is_the_clients_own_and_not_in_doubt(self):
+        first = await self.kv.create("a", b"")
+        await self.rival.put("a", b"")
+        for call in self.kv.create("a", b""), self.kv.update("a", b"", first):
+            error = await self.raised(KeyWrongLastSequenceError, call)
+            self.assertFalse(derrno.from_error(error).in_doubt)
+        for kv in self.kv, self.rival:
+            error = await self.raised(nats.js.errors.BadRequestError, kv.delete("a", first))
+            self.assertEqual(error.err_code, 10071)
 
-    async def test_a_key_that_changes_after_a_lost_reply_is_in_doubt(self):
-        changes = {"a": lambda: self.rival.put("a", b"new"), "b": lambda: self.rival.delete("b")}
-        for key, change in changes.items():
-            after_next(self.kv.client, "update", change)
-            await self.raised(InDoubt, self.kv.create(key, b"ours"))
-        await self.raised(InDoubt, self.kv.create("b", b"ours", resumed=True))
-        await self.raised(nats.js.errors.KeyNotFoundError, self.kv.get("b"))
+    async def test_a_write_is_resumed_from_json_with_its_own_revision(self):
+        kv = await (js := self.wrapper(timeout=0)).key_value(self.name)
+        revision = await kv.put("a", b"old")
+        after_next(js.client, "publish", delivers=False)
+        doubt = await self.raised(InDoubt, kv.update("a", b"new", revision))
+        resume = json.loads(json.dumps(doubt.resume))
+        await self.raised(InDoubt, self.kv.update("a", b"new", revision + 1, resume=resume))
+        await self.raised(InDoubt, self.kv.delete("a", resume=resume))
+        await self.raised(InDoubt, self.js.publish(self.name, resume=resume))
+        for _ in range(2):
+            self.assertEqual(await self.kv.update("a", b"new", revision, resume=resume), 2)
 
-    async def test_a_deleted_key_is_created_again(self):
-        await self.kv.update("a", b"1", await self.kv.put("a", b"0"))
-        await self.kv.delete("a")
-        after_next(self.kv.client, "update")
-        self.assertEqual(await self.kv.create("a", b"ours"), (await self.kv.get("a")).revision)
-
-    async def test_a_create_is_settled_early_in_the_ttl(self):
-        kv = await self.js.create_key_value(bucket="lasting", ttl=3600)
-        before = self.nc.stats["out_msgs"]
-        await kv.create("healthy", b"ours")
-        self.assertEqual(self.nc.stats["out_msgs"] - before, 2)  # the TTL is not read
-        after_next(kv.client, "update", delivers=False)
-        await kv.create("resent", b"ours")
-        after_next(kv.client, "update", lambda: kv.client.create("lost", b"rival"), False)
-        await self.raised(KeyWrongLastSequenceError, kv.create("lost", b"ours"))
-
-    async def test_a_key_that_may_have_expired_is_in_doubt(self):
-        async def is_empty():
-            return not (await kv.client.status()).values
-
-        async def expire():
-            await until("the key expires", is_empty)
-
-        async def take_over():
-            await expire()
-            await kv.client.create("taken", b"rival")
-
-        kv = await self.wrapper(timeout=0.8).create_key_value(bucket="brief", ttl=0.1)
-        for key, then in ("expired", expire), ("taken", take_over):
-            after_next(kv.client, "update", then)
-            await self.raised(InDoubt, kv.create(key, b"ours"))
-        hasty = await self.wrapper(timeout=0).key_value("brief")
-        await self.raised(InDoubt, hasty.create("expired", b"ours", resumed=True))
-        self.assertEqual((await kv.client.status()).stream_info.state.last_seq, 3)
+    async def test_the_ttl_of_a_key_is_a_window(self):
+        doubt = derrno.Resume("id", time.time() - 40, 0)
+        error = await self.raised(InDoubt, self.kv.create("a", b"", msg_ttl=60, resume=doubt))
+        self.assertEqual(error.stop_reason, "dedup_window")
+        await self.kv.create("a", b"", resume=doubt)
 
     async def test_only_an_idempotent_request_is_resent(self):
         await self.nc.subscribe("service", cb=respond)

@@ -1,9 +1,10 @@
-"""Tests what the fault matrix does not of `derrno.ZooKeeper`. Argument: the port of a server."""
+"""Tests what the explorer does not of `derrno.ZooKeeper`. Argument: the port of a server."""
 
 import asyncio
 import contextlib
 import itertools
 import logging
+import pickle
 import sys
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -23,9 +24,9 @@ NAMES = itertools.count()
 logging.disable()
 
 
-def connect(port):
+def connect(port, chroot=""):
     retry = KazooRetry(max_tries=-1, max_delay=0.2)
-    client = KazooClient(f"127.0.0.1:{port}", TIMEOUT, connection_retry=retry)
+    client = KazooClient(f"127.0.0.1:{port}{chroot}", TIMEOUT, connection_retry=retry)
     client.start(TIMEOUT)
     return client
 
@@ -34,8 +35,9 @@ relay = Relay(PORT, "zookeeper")
 client, observer = connect(relay.port), connect(PORT)
 
 
-def wrapper(**options):
-    return derrno.ZooKeeper(client, **{"timeout": TIMEOUT, "attempt_timeout": TIMEOUT} | options)
+def wrapper(client=client, receipts="/receipts", **options):
+    options = {"timeout": TIMEOUT, "attempt_timeout": TIMEOUT} | options
+    return derrno.ZooKeeper(client, receipts, **options)
 
 
 class Wrapper(unittest.TestCase):
@@ -54,9 +56,9 @@ class Wrapper(unittest.TestCase):
         lock.acquire()
         observer.create(self.path)
         for write in (
-            lambda zk, data: zk.create_once(f"{self.path}/é{next(NAMES):04}", data),
+            lambda zk, data: zk.create(f"{self.path}/é{next(NAMES):04}", data),
             lambda zk, data: zk.set(self.path, data),
-            lambda zk, data: zk.set_locked(lock, self.path, data),
+            lambda zk, data: zk.with_lock(lock).set(self.path, data),
         ):
             with self.assertRaisesRegex(ValueError, r"has \d+ bytes") as caught:
                 write(self.zk, bytes(MAX_BUFFER))
@@ -64,33 +66,67 @@ class Wrapper(unittest.TestCase):
             self.assertRaises(ValueError, write, self.zk, bytes(largest + 1))
             write(self.zk, bytes(largest))
             unlimited = wrapper(timeout=0, max_request_size=2 * MAX_BUFFER)
-            self.assertRaises(InDoubt, write, unlimited, bytes(largest + 1))
+            # The server closes the connection. The call may still get to cancel its attempt.
+            with self.assertRaises((InDoubt, exceptions.ConnectionLoss)):
+                write(unlimited, bytes(largest + 1))
+            self.zk.sync("/")
 
-    def test_a_changed_node_hides_its_creator(self):
-        zk = wrapper(on_retry=lambda attempt: observer.set(self.path, b"changed"))
-        with self.losing_response(b"ours"):
-            self.assertRaises(InDoubt, zk.create_once, self.path, b"ours")
-        self.assertRaises(exceptions.NodeExistsError, self.zk.create_once, self.path, b"ours")
-
-    def test_an_ephemeral_claim_belongs_to_its_session(self):
-        with self.losing_response(b"ours"):
-            self.assertEqual(self.zk.claim(self.path, b"ours", ephemeral=True), self.path)
-        self.assertEqual(observer.exists(self.path).ephemeralOwner, client.client_id[0])
-        for zk, ephemeral in (derrno.ZooKeeper(observer), True), (self.zk, False):
-            self.assertRaises(exceptions.NodeExistsError, zk.claim, self.path, b"ours", ephemeral)
-
-    def test_a_consumed_job_is_not_created_again(self):
-        self.assertRaises(exceptions.NoNodeError, self.zk.create_sequential_once, self.path)
+    def test_a_chroot_contains_the_nodes_and_the_receipts(self):
         observer.create(self.path)
-        with self.losing_response(b"job"):
-            job = self.zk.create_sequential_once(self.path, b"job", "a")
-        observer.delete(job)
-        self.assertIsNone(self.zk.create_sequential_once(self.path, b"job", "a", resumed=True))
-        with self.losing_response(b"job"), self.assertRaises(InDoubt) as caught:
-            wrapper(timeout=0).create_sequential_once(self.path, b"job")
-        id = caught.exception.resume.id
-        job = self.zk.create_sequential_once(self.path, b"job", id, resumed=True)
-        self.assertEqual([f"{self.path}/{n}" for n in observer.get_children(self.path)], [job])
+        rooted = connect(relay.port, self.path)
+        self.addCleanup(rooted.stop)
+        zk = wrapper(rooted, "/app/receipts")
+        self.assertEqual(zk.create("a", None), "/a")
+        with self.losing_response(b"lost"):
+            self.assertEqual(zk.create("/a//b", b"lost"), "/a/b")
+        self.assertEqual(zk.create("/a/", sequence=True), "/a/0000000001")
+        with (lock := rooted.Lock("/lock")):
+            self.assertEqual(zk.with_lock(lock).set("/", b"root").version, 1)
+        self.assertEqual(observer.get(f"{self.path}/a")[0], None)
+        until("no receipt is left", lambda: not observer.get_children(f"{self.path}/app/receipts"))
+
+    def test_a_forbidden_directory_fails_the_call_and_is_named(self):
+        observer.create(self.path, acl=READ_ACL_UNSAFE)
+        for directory in self.path, f"{self.path}/receipts":
+            with self.assertRaisesRegex(exceptions.NoAuthError, directory):
+                wrapper(receipts=directory).create(f"{self.path}-node")
+        self.assertIsNone(observer.exists(f"{self.path}-node"))
+
+    def test_a_doubt_is_settled_by_another_process(self):
+        def lose_the_server():  # as soon as the write has been stored
+            until("the write is stored", lambda: observer.exists(self.path))
+            relay.close()
+            relay.cut()
+
+        with Relay(PORT, "zookeeper") as relay, ThreadPoolExecutor(1) as pool:
+            zk = wrapper(isolated := connect(relay.port), timeout=0)
+            self.addCleanup(isolated.stop)
+            wrapper().create(f"{self.path}-first")  # creates the directory
+            with relay.delaying(), self.assertRaises(InDoubt) as caught:
+                pool.submit(lose_the_server)
+                zk.create(self.path)
+        receipt = pickle.loads(pickle.dumps(caught.exception)).receipt
+        self.assertEqual([self.zk.settle(receipt), self.zk.settle(receipt)], [True, True])
+        for invalid in None, self.path, f"/elsewhere{receipt}", f"{receipt}0":
+            self.assertRaises(InDoubt, self.zk.settle, invalid)
+
+    def test_a_lock_guards_every_write_until_it_is_released(self):
+        observer.create(f"{self.path}/leaf", makepath=True)
+        with (lock := client.Lock(f"{self.path}-lock")):
+            locked = self.zk.with_lock(lock)
+            counter = locked.Counter(f"{self.path}/counter")
+            counter += 1
+        self.assertRaises(ValueError, self.zk.with_lock, lock)
+        with lock:  # a new acquisition does not revive the wrapper
+            for write in (
+                lambda: counter + 1,
+                lambda: locked.create(f"{self.path}/a/b", makepath=True),
+                lambda: locked.ensure_path(f"{self.path}/a"),
+                lambda: locked.delete(self.path, recursive=True),
+            ):
+                self.assertRaises(exceptions.NoNodeError, write)
+        self.assertEqual(sorted(observer.get_children(self.path)), ["counter", "leaf"])
+        self.assertEqual(counter.value, 1)
 
     def test_makepath_outlasts_a_lost_response_to_a_parent(self):
         with self.losing_response(b"/a/b\0\0\0\0\0\0\0\1"):  # no data, and an ACL
@@ -100,7 +136,7 @@ class Wrapper(unittest.TestCase):
 
     def test_a_recursive_delete_that_stops_midway_is_in_doubt(self):
         observer.create(f"{self.path}/kept/child/leaf", makepath=True)
-        self.zk.set_acls(f"{self.path}/kept", READ_ACL_UNSAFE)
+        observer.set_acls(f"{self.path}/kept", READ_ACL_UNSAFE)
         self.assertEqual(self.zk.get_acls(f"{self.path}/kept")[0], READ_ACL_UNSAFE)
         self.assertRaises(InDoubt, self.zk.delete, self.path, recursive=True)
         self.assertRaises(exceptions.NoAuthError, self.zk.delete, self.path, recursive=True)
@@ -108,6 +144,7 @@ class Wrapper(unittest.TestCase):
         with self.losing_response(b"/leaf\xff\xff\xff\xff"):  # any version
             self.zk.delete(f"{self.path}/gone", recursive=True)
         self.assertEqual(observer.get_children(self.path), ["kept"])
+        self.assertRaises(ValueError, self.zk.delete, "/", recursive=True)  # has the receipts
 
     def test_a_transaction_raises_its_error(self):
         with self.assertRaises(exceptions.BadVersionError), self.zk.transaction() as transaction:
@@ -154,7 +191,7 @@ class Wrapper(unittest.TestCase):
 
     def test_a_stopped_client_fails_at_once(self):
         with self.assertRaises(exceptions.ConnectionClosedError) as caught:
-            derrno.ZooKeeper(KazooClient()).create_once(self.path)
+            wrapper(KazooClient()).create(self.path)
         self.assertEqual(derrno.attempts(caught.exception), 1)
 
     def test_a_counter_repeats_conflicts(self):

@@ -21,6 +21,7 @@ from process import ROOT
 
 UNAVAILABLE = Status("nats_status", 503)
 MAX_REQUEST_SIZE = 1000
+NORMALIZED_BY_KAZOO = "", "/jobs/", "/jobs//a", "jobs/a"
 
 
 def cases(name):
@@ -132,24 +133,26 @@ class Sent(BaseException):
     """The call has passed its checks."""
 
 
+def multi(receipts, path, data):
+    zk = derrno.ZooKeeper(KazooClient(), receipts, max_request_size=MAX_REQUEST_SIZE)
+    with zk.transaction() as transaction:
+        transaction.create(path, data)
+
+
 class BadInput(unittest.TestCase):
     def setUp(self):
-        self.enterContext(mock.patch.object(KazooClient, "connected", True))
         self.enterContext(mock.patch.object(KazooClient, "_call", side_effect=Sent))
         self.enterContext(mock.patch.object(nats.NATS, "is_connected", True))
         self.enterContext(mock.patch.object(nats.NATS, "request", side_effect=Sent))
-        zk = derrno.ZooKeeper(KazooClient(), max_request_size=MAX_REQUEST_SIZE)
+        self.enterContext(mock.patch.object(KazooClient, "client_id", (1, b"")))
         js = derrno.JetStream(nats.NATS())
-        kv = derrno.KeyValue(js, "b", nats.js.kv.KeyValue("b", "KV_b", "$KV.b.", js.client, False))
-        lock = SimpleNamespace(path="/lock", node="ours", is_acquired=True)
-        node = {"path": "/a", "data": b"me"}
+        bucket = nats.js.kv.KeyValue("b", "KV_b", "$KV.b.", js.client, False)
+        kv = derrno.KeyValue(js._link, js.client, "b", bucket)
         self.calls = {  # the arguments are in the order of the parameters
             "publish": (js.publish, {"subject": "orders.a", "data": b"", "id": "a"}),
-            "create": (kv.create, {"key": "a", "data": b"me"}),
-            "create_once": (zk.create_once, node),
-            "create_sequential_once": (zk.create_sequential_once, node | {"id": "a"}),
-            "claim": (zk.claim, node),
-            "set_locked": (zk.set_locked, {"lock": lock} | node),
+            "create": (kv.create, {"key": "a", "data": b""}),
+            "update": (kv.update, {"key": "a", "data": b"", "revision": 1}),
+            "multi": (multi, {"receipts": "/receipts", "path": "/a", "data": b""}),
         }
 
     def call(self, name, changes, resumed=False):
@@ -157,7 +160,7 @@ class BadInput(unittest.TestCase):
         arguments = arguments | changes
         options = {"id": arguments.pop("id")} if "id" in arguments else {}
         if resumed:
-            options |= {"resume": (options["id"], 0)} if name == "publish" else {"resumed": True}
+            options["resume"] = options.get("id", "a"), 0, None if name == "publish" else 1
         if inspect.iscoroutine(result := method(*arguments.values(), **options)):
             asyncio.run(result)
 
@@ -172,12 +175,15 @@ class BadInput(unittest.TestCase):
                 value = text.encode() if case["argument"] == "data" else text
                 special = {"<over_limit>": bytes(MAX_REQUEST_SIZE + 1), "<wrong_type>": "text"}
                 changes = {case["argument"]: special.get(text, value)}
-                self.assertRaises((TypeError, ValueError), self.call, case["call"], changes)
-                self.assertRaises(InDoubt, self.call, case["call"], changes, resumed=True)
+                is_valid = case["argument"] == "path" and text in NORMALIZED_BY_KAZOO
+                expected = Sent if is_valid else (TypeError, ValueError)
+                self.assertRaises(expected, self.call, case["call"], changes)
+                if case["call"] != "multi":
+                    self.assertRaises(InDoubt, self.call, case["call"], changes, resumed=True)
 
     def test_a_lock_must_be_held(self):
         waiting = SimpleNamespace(path="/lock", node="ours", is_acquired=False)
-        self.assertRaises(ValueError, self.call, "set_locked", {"lock": waiting})
+        self.assertRaises(ValueError, derrno.ZooKeeper(KazooClient(), "/r").with_lock, waiting)
 
 
 if __name__ == "__main__":

@@ -69,7 +69,9 @@ derrno.Zookeeper  # wrong
 
 async def wrappers(js: derrno.JetStream, zk: derrno.ZooKeeper) -> int:
     names: list[str] = zk.get_children(zk.create("/a", makepath=True))
-    zk.create_once("/a", "text")  # wrong
+    zk.create("/a", "text")  # wrong
+    zk.set("/a", b"").version  # wrong
+    zk.create("/a", sequence=True).upper()  # wrong
     zk.reconfig  # wrong
     await js.publish("a", "text")  # wrong
     ack = await js.publish("a", resume=derrno.Resume("id", 0))

@@ -24,8 +24,7 @@ CLIENTS = [
         "kazoo",
         "zookeeper",
         "kazoo_client",
-        writes=dict(plain=PLAIN, wrapped=PLAIN, multi=PLAIN)
-        | dict(recipe=RECIPE, sequential=RECIPE, claim=RECIPE, locked=LOCKED),
+        writes=dict(plain=PLAIN, create=RECIPE, sequential=RECIPE, locked=LOCKED),
     ),
     client(
         "psycopg",
