@@ -12,6 +12,7 @@ from nats.js import JetStreamContext, api
 from nats.js.errors import APIError, KeyWrongLastSequenceError, NotFoundError
 
 from ._facts import Facts, attach
+from ._foreign import ALLOWS_DIRECT, attribute
 from ._link import (
     ID_IN_PROGRESS,
     MESSAGE_ID,
@@ -259,7 +260,7 @@ class _Write(Copies):
 
     async def read(self) -> api.RawStreamMsg | None:
         """Makes the request of the bucket's own `get`, whose result lacks the headers."""
-        is_direct = self.bucket.client._direct  # nats-py has no public accessor
+        is_direct = bool(attribute(self.bucket.client, ALLOWS_DIRECT))
         request = f"KV_{self.bucket._bucket}", None, self.subject, is_direct
         try:
             return await self.link.ask(self.context.get_msg, *request)

@@ -14,11 +14,11 @@ from collections.abc import Callable
 from typing import Any
 
 from ._facts import NO_FACTS, NOT_SENT, RESENT, SENT_ONCE, SEVERAL_STEPS, SINGLE_STEP, Doubt, Facts
+from ._foreign import ASYNCPG_LOGIN, CLIENT_CONNECT, SOCKET_CONNECT
 from ._native import Status, by_text, from_fluss, from_sqlstate
-from ._traceback import ASYNCPG_LOGIN, CLIENT_CONNECT, SOCKET_CONNECT, marks_of
 from ._values import cached
 
-Reader = Callable[[Any, type], Status | None]
+Reader = Callable[[Any, type, int], Status | None]
 
 ERROR_STATUSES = range(400, 600)
 
@@ -27,21 +27,21 @@ def unknown(note: str, native: int = 0) -> Status:
     return Status(0, native, note=note)
 
 
-def read(error: BaseException, facts: int) -> Status | None:
+def read(error: BaseException, marks: int, facts: int) -> Status | None:
     """Returns the status of the exception itself, or None if it is not recognized."""
     name = type(error).__qualname__
     if (own := getattr(error, "derrno_status", None)) is not None:
         is_valid = isinstance(own, Status) and not own.ok
         return own if is_valid else unknown(f"{name}.derrno_status is not the Status of a failure")
     for reader, kind in _readers(type(error)):
-        status = reader(error, kind)
+        status = reader(error, kind, marks)
         if status is None:
             continue
         # Some exceptions are events rather than failures, such as kazoo's RWServerAvailable.
         if status.ok and status.name != kind.__name__:
             note = f"{name} is a failure, but carries the success code {status}"
             return unknown(note, status.native)
-        assumed = _assumed_facts(error, status, facts)
+        assumed = _assumed_facts(error, marks, status, facts)
         return status._with(assumed) if assumed else status
     return None
 
@@ -57,14 +57,14 @@ def _is(error: object, module: str, name: str) -> bool:
     return isinstance(error, getattr(sys.modules.get(module), name, ()))
 
 
-def _assumed_facts(error: Any, status: Status, known: int) -> int:
+def _assumed_facts(error: Any, marks: int, status: Status, known: int) -> int:
     """Returns the doubt that the exception cannot rule out, unless the `known` facts do."""
     domain = status.domain
     if domain == "sqlite" and status.kind == "busy":
         # sqlite3 opens a transaction implicitly, and a busy commit leaves it open. Running its
         # statements again would repeat them.
         return 0 if known & SINGLE_STEP else SEVERAL_STEPS
-    is_login = domain == "sqlstate" and marks_of(error) & ASYNCPG_LOGIN
+    is_login = domain == "sqlstate" and marks & ASYNCPG_LOGIN
     if (domain in ("errno", "gai", "x509") or is_login) and status.effect == "not_applied":
         # A library may have been connecting in order to resend, as xmlrpc.client does.
         is_file = getattr(error, "filename", None) is not None
@@ -91,7 +91,7 @@ def _class(domain: str, kind: Any) -> Status | None:
     return None
 
 
-def _kazoo(error: Any, kind: type) -> Status | None:
+def _kazoo(error: Any, kind: type, marks: int) -> Status | None:
     """Classifies by exception class, because ConnectionClosedError has the same number as an
     expired session.
     """
@@ -101,7 +101,7 @@ def _kazoo(error: Any, kind: type) -> Status | None:
 _NO_RESPONDERS = 503
 
 
-def _nats(error: Any, kind: type) -> Status | None:
+def _nats(error: Any, kind: type, marks: int) -> Status | None:
     """Classifies by the JetStream error code and description, falling back to the status and then
     to the exception class.
     """
@@ -130,12 +130,12 @@ def _bytes(text: object) -> bytes:
     return str(text).encode(errors="replace")
 
 
-def _dqlitepy(error: Any, kind: type) -> Status | None:
+def _dqlitepy(error: Any, kind: type, marks: int) -> Status | None:
     """Classifies by exception class, because dqlitepy's numbers differ from those in dqlite.h."""
     return _class("dqlitepy", kind)
 
 
-def _fluss(error: Any, kind: type) -> Status | None:
+def _fluss(error: Any, kind: type, marks: int) -> Status | None:
     """Classifies by error number, and by message for client-side errors. FlussError's module is
     `builtins`.
     """
@@ -148,7 +148,7 @@ def _fluss(error: Any, kind: type) -> Status | None:
     )
 
 
-def _fauna(error: Any, kind: type) -> Status | None:
+def _fauna(error: Any, kind: type, marks: int) -> Status | None:
     """Classifies by Fauna's error code and HTTP status if present, and otherwise by the driver's
     exception class.
     """
@@ -169,7 +169,7 @@ def _fauna(error: Any, kind: type) -> Status | None:
 _HTTPX_UNSENT = ("ConnectError", "ConnectTimeout", "PoolTimeout")
 
 
-def _sqlite3(error: Any, kind: type) -> Status | None:
+def _sqlite3(error: Any, kind: type, marks: int) -> Status | None:
     number = getattr(error, "sqlite_errorcode", None)
     if isinstance(number, int):
         return by_text("sqlite", number, _bytes(error)) or Status("sqlite", number)
@@ -181,7 +181,7 @@ def _sqlite3(error: Any, kind: type) -> Status | None:
     return None
 
 
-def _sqlstate(error: Any, kind: type) -> Status | None:
+def _sqlstate(error: Any, kind: type, marks: int) -> Status | None:
     """Reads the fields of the server's response from psycopg, psycopg2 or asyncpg."""
     state = getattr(error, "sqlstate", None) or getattr(error, "pgcode", None)
     if not isinstance(state, str):
@@ -191,7 +191,7 @@ def _sqlstate(error: Any, kind: type) -> Status | None:
     else:
         severity, message = error.severity_en, error.message
     status = from_sqlstate(state, severity or "", message or "")
-    if severity not in ("FATAL", "PANIC") or marks_of(error) & ASYNCPG_LOGIN:
+    if severity not in ("FATAL", "PANIC") or marks & ASYNCPG_LOGIN:
         return status
     # The code says why the session ended, which can happen after a commit. It is kept only if it
     # already describes a lost connection.
@@ -199,10 +199,10 @@ def _sqlstate(error: Any, kind: type) -> Status | None:
     return status if is_kept or status.effect == "applied" else Status("sqlstate", "08006")
 
 
-def _libpq(error: Any, kind: type) -> Status | None:
+def _libpq(error: Any, kind: type, marks: int) -> Status | None:
     """Classifies the errors of psycopg that have no SQLSTATE, which include a failed login."""
     text = str(error)
-    if kind.__name__ == "OperationalError" and marks_of(error) & CLIENT_CONNECT:
+    if kind.__name__ == "OperationalError" and marks & CLIENT_CONNECT:
         # The traceback proves that nothing was sent. The server's reason can only stop a retry.
         reason = text.partition("FATAL:  ")[2]
         states = (state for state, words in _LOGIN_ERRORS.items() if re.match(words, reason))
@@ -229,16 +229,16 @@ _LIBPQ_BROKEN = (
 )
 
 
-def _timeout(error: Any, kind: type) -> Status | None:
+def _timeout(error: Any, kind: type, marks: int) -> Status | None:
     """Recognizes the caller's own timer, which has no errno and leaves the connection open. In
     Python 3.10, asyncio and concurrent.futures have their own classes.
     """
     if kind.__name__ != "TimeoutError" or getattr(error, "errno", None):
         return None
-    return None if marks_of(error) & SOCKET_CONNECT else Status("errno", "CALLER_TIMEOUT")
+    return None if marks & SOCKET_CONNECT else Status("errno", "CALLER_TIMEOUT")
 
 
-def _os(error: Any, kind: type) -> Status | None:
+def _os(error: Any, kind: type, marks: int) -> Status | None:
     """Looks up an errno by its name, which is portable. SSL and resolver errors whose number is not
     an errno are skipped.
     """
@@ -254,7 +254,7 @@ def _os(error: Any, kind: type) -> Status | None:
             known = {getattr(socket, name): name for name in dir(socket) if name.startswith("EAI_")}
             return Status("gai", known.get(error.errno, ""))
         name = errno.errorcode.get(error.errno or 0, "") or _NAMES.get(kind, "")
-        if marks_of(error) & SOCKET_CONNECT:
+        if marks & SOCKET_CONNECT:
             # asyncio reports no number if several addresses failed.
             return Status("errno", name or "ENOTCONN", "CONNECT").with_facts(Facts.NOT_SENT)
         is_refused_locally = error.filename is not None and name in _FILE_REFUSALS
@@ -267,7 +267,7 @@ def _os(error: Any, kind: type) -> Status | None:
 _FILE_REFUSALS = ("EACCES", "EINVAL", "ENODEV", "ENOTSUP", "EOPNOTSUPP", "EPERM")
 
 
-def _grpc(error: Any, kind: type) -> Status | None:
+def _grpc(error: Any, kind: type, marks: int) -> Status | None:
     """Classifies by grpcio's status, refined by its message. For etcd, the message alone identifies
     the code.
 

@@ -2,38 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from ._clients import ERROR_STATUSES, read, unknown
-from ._facts import (
-    EARLIER_STEP,
-    NO_FACTS,
-    NOT_SENT,
-    READ,
-    RESENT,
-    SENT_ONCE,
-    SEVERAL_STEPS,
-    SINGLE_STEP,
-    UNKNOWN,
-    Facts,
-    attached,
-    checked,
-)
+from ._analysis import analyze
+from ._clients import ERROR_STATUSES, unknown
+from ._facts import NO_FACTS, Facts, checked
 from ._native import Code, Status, context_names, status_domains
-from ._traceback import (
-    CLIENT_CONNECT,
-    KEY_CREATION,
-    LATER_STEP,
-    RAISED_BY_CLIENT,
-    RESENDS,
-    being_handled,
-    contexts,
-    is_from_another_process,
-    marks_of,
-)
-from ._values import cached
-
-UNRECOGNIZED = Status(0, 0)
 
 
 def from_error(
@@ -145,7 +117,7 @@ def _from_object(error: object, facts: int) -> Status:
     if isinstance(error, Status):
         return error
     if isinstance(error, BaseException):
-        return _from_exception(error, facts)
+        return analyze(error, facts).status
     if isinstance(error, (bytes, bytearray)):
         error = error.decode(errors="replace")
     if isinstance(error, str):
@@ -165,136 +137,3 @@ def _from_text(text: str) -> Status:
         "the text is not a code such as 'zookeeper:-4'; pass the exception itself, "
         "or use `derrno explain` for a log line"
     )
-
-
-class LoopInDoubt(Exception):
-    """The base of `InDoubt`, whose cause describes only the last attempt of a request."""
-
-
-def wraps_doubt(error: BaseException, seen: tuple[int, ...] = ()) -> bool:
-    """Returns whether the exception is an `InDoubt`, or wraps one."""
-    if isinstance(error, LoopInDoubt):
-        return True
-    for inner in () if id(error) in seen else _unwrap(error):
-        if wraps_doubt(inner, (*seen, id(error))):
-            return True
-    return False
-
-
-def _revealed(error: BaseException, marks: int, known: int) -> int:
-    """Returns the `known` facts together with those that the exception reveals."""
-    facts = known | attached(error)
-    if marks & CLIENT_CONNECT:
-        facts |= NOT_SENT
-    if marks & RESENDS:
-        facts |= RESENT
-    if marks & LATER_STEP:
-        facts |= SEVERAL_STEPS
-    if is_from_another_process(error):
-        facts |= 0 if known & SENT_ONCE else RESENT
-        facts |= 0 if known & SINGLE_STEP else SEVERAL_STEPS
-    return facts
-
-
-def known_doubt(
-    error: BaseException, facts: int, outer: BaseException | None = None, is_labeled: bool = False
-) -> int:
-    """Returns the doubt of the recognized exceptions among `error` and those that it replaced,
-    other than `outer`. An unrecognized one counts too if an exception with a `derrno_status` has
-    replaced it, which is what `is_labeled` says of `error`.
-    """
-    if isinstance(error, LoopInDoubt):
-        return UNKNOWN
-    marks = marks_of(error)
-    facts = _revealed(error, marks, facts)
-    status = read(error, facts)
-    if status is not None and status.domain:
-        status = status._with(facts)
-        return status._risk | _doubt_beneath(error, marks, status, facts, outer)
-    doubt = EARLIER_STEP if _members(error) else 0
-    if is_labeled and not _unwrap(error):
-        doubt = UNRECOGNIZED._with(facts)._risk
-    return doubt | _doubt_of_replaced(error, facts, outer, is_labeled)
-
-
-def _doubt_beneath(
-    error: BaseException, marks: int, status: Status, facts: int, outer: BaseException | None
-) -> int:
-    """Returns the doubt that a recognized exception hides, if its status is `status`."""
-    is_label = hasattr(error, "derrno_status")
-    doubt = EARLIER_STEP if _members(error) else 0
-    if marks & KEY_CREATION:
-        for earlier in contexts(error, outer)[1:]:
-            if type(earlier).__name__ == "KeyWrongLastSequenceError":
-                doubt |= known_doubt(earlier, facts, outer)
-    if marks & RAISED_BY_CLIENT and not is_label:
-        return doubt
-    return doubt | _doubt_of_replaced(error, facts | status._facts & ~READ, outer, is_label)
-
-
-def _doubt_of_replaced(
-    error: BaseException, facts: int, outer: BaseException | None, is_labeled: bool
-) -> int:
-    doubt = 0
-    for inner in _unwrap(error) or (being_handled(error),):
-        if inner is not None and inner is not outer:
-            doubt |= known_doubt(inner, facts, outer, is_labeled)
-    return doubt
-
-
-def reclassified(error: BaseException, status: Status, facts: int) -> Status:
-    """Returns the status that a classifier chose for `error`, with the doubt that it would hide."""
-    if status.advice == "continue" and (own := _from_exception(error, facts)) == status:
-        return own
-    status = status._with(facts)
-    return _keeping(status, known_doubt(error, facts | status._facts & ~READ))
-
-
-def _keeping(status: Status, doubt: int) -> Status:
-    if doubt and status.advice == "continue":  # the loop would call again in spite of the doubt
-        return unknown(f"{status} cannot continue a call that ended in doubt")
-    is_hidden = doubt & ~status._risk and not status._risk & UNKNOWN
-    return status._with(SEVERAL_STEPS) if is_hidden else status
-
-
-def _from_exception(error: BaseException, facts: int) -> Status:
-    if wraps_doubt(error):
-        return unknown(f"a retry loop has already stopped in doubt ({error})")
-    marks = marks_of(error)
-    facts = _revealed(error, marks, facts)
-    status = read(error, facts)
-    if status is not None:
-        if not status.domain:
-            return status
-        status = status._with(facts)
-        return _keeping(status, _doubt_beneath(error, marks, status, facts, None))
-    if _members(error):
-        facts |= SEVERAL_STEPS
-    if getattr(getattr(error, "last_attempt", None), "attempt_number", 1) > 1:  # tenacity
-        facts |= RESENT
-    if inner := _unwrap(error):
-        return min((_from_exception(each, facts) for each in inner), key=_safety)
-    name = f"{type(error).__module__}.{type(error).__qualname__}"
-    return unknown(f"{name} is not a known exception")._with(attached(error) & NOT_SENT)
-
-
-def _safety(status: Status) -> tuple[bool, ...]:
-    return (
-        status.may_retry("idempotent", transaction=True, new_session=True),
-        status.may_retry("idempotent"),
-        not status._risk & UNKNOWN,
-    )
-
-
-@cached
-def _is_group(kind: type) -> bool:
-    """Python 3.10 has exception groups only as a backport."""
-    return any(base.__name__ == "BaseExceptionGroup" for base in kind.__mro__)
-
-
-def _members(error: Any) -> list[BaseException]:
-    return list(error.exceptions) if _is_group(type(error)) else []
-
-
-def _unwrap(error: BaseException) -> list[BaseException]:
-    return _members(error) or ([] if error.__cause__ is None else [error.__cause__])

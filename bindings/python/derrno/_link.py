@@ -13,6 +13,7 @@ from nats.aio.client import Client
 from nats.js import JetStreamContext, api
 
 from ._facts import Facts, attach
+from ._foreign import SERVER_INFO, attribute
 from ._from_error import from_error
 from ._retry import Attempt, Resume, check_seconds
 from ._wrapper import Loops, check_bytes
@@ -76,8 +77,8 @@ class Link:
         """Makes an idempotent change to a stream. A cluster replicates the metadata of every
         stream, even of one that has a single replica.
         """
-        facts, server = self.facts, getattr(self.connection, "_server_info", None)
-        if not server or server.get("cluster"):  # nats-py has no public accessor
+        facts, server = self.facts, attribute(self.connection, SERVER_INFO)
+        if not server or server.get("cluster"):
             facts &= ~Facts.UNREPLICATED
         return self.loops.make("idempotent", facts=facts)._send_async(self.ask, call, *args)
 

@@ -22,15 +22,9 @@ from typing import (
     cast,
 )
 
+from ._analysis import UNRECOGNIZED, LoopInDoubt, analyze, reclassified, wraps_doubt
 from ._facts import NO_FACTS, Doubt, Facts, checked
-from ._from_error import (
-    UNRECOGNIZED,
-    LoopInDoubt,
-    from_error,
-    known_doubt,
-    reclassified,
-    wraps_doubt,
-)
+from ._from_error import from_error
 from ._native import Budget, Options, Request, Status, doubt_message
 from ._native import now as _now
 from ._traceback import contexts, hidden_by_cleanup
@@ -618,10 +612,11 @@ class _Run:
         options, request = self.options, self.request
         self.failed, self.note = attempt, ""
         self.error = attempt.error = error
-        self.inner_doubt = not unsent and any(map(wraps_doubt, contexts(error, attempt._outer)))
+        chain = contexts(error, attempt._outer)
+        self.inner_doubt = not unsent and any(map(wraps_doubt, chain))
         if self.inner_doubt or isinstance(error, options._not_applied):
             status = self.status = attempt.status = UNRECOGNIZED
-            doubt = known_doubt(error, options._facts.value, attempt._outer)
+            doubt = analyze(error, options._facts.value, attempt._outer).doubt
             if not (doubt or self.inner_doubt or attempt._commits):
                 return request.report_not_applied(self.now())
         else:
@@ -629,7 +624,7 @@ class _Run:
         if attempt._commits:
             status = status.with_facts(Facts.SEVERAL_STEPS)
         delay = options._retry_after and options._retry_after(error)
-        for hidden in hidden_by_cleanup(error, attempt._outer):
+        for hidden in hidden_by_cleanup(chain):
             earlier = self.classify(hidden)
             if earlier.domain and earlier.effect != "not_applied":
                 status = status.with_facts(Facts.SEVERAL_STEPS)

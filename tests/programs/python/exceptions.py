@@ -172,13 +172,13 @@ status_error = type(
 known(status_error(), "nats_status:404@3 Not Found", "not_applied")
 
 
-class FailingPurge:
+class FailingPurge(nats.js.JetStreamContext):
     """A JetStream context that stores every message and cannot purge."""
 
     async def publish(self, *_, **__):
         pass
 
-    async def purge_stream(self, *_, **__):
+    async def _api_request(self, *_, **__):
         raise nats.errors.OutboundBufferLimitError
 
 
@@ -186,7 +186,7 @@ async def delete_object():
     async def info(name):
         return nats.js.api.ObjectInfo(name=name, bucket="b", nuid="n")
 
-    store = nats.js.object_store.ObjectStore("b", "OBJ_b", FailingPurge())
+    store = nats.js.object_store.ObjectStore("b", "OBJ_b", FailingPurge(nats.NATS()))
     store.get_info = info
     try:
         await store.delete("o")

@@ -4,6 +4,7 @@ import asyncio
 import concurrent.futures
 import contextlib
 import copy
+import importlib
 import pathlib
 import pickle
 import socket
@@ -27,6 +28,7 @@ import nats.js
 import psycopg
 import tenacity
 from derrno import Code, Doubt, Facts, InDoubt, Status, from_error, retry
+from derrno import _foreign
 from process import refusing
 
 HOST = "127.0.0.1"
@@ -369,6 +371,39 @@ QUOTING = [
     lambda text: psycopg.DataError(f"cannot parse the result {text}"),
     lambda text: psycopg.OperationalError(f"server closed the connection unexpectedly\n{text}"),
 ]
+
+
+class Cleanup(unittest.TestCase):
+    def test_a_clients_error_in_a_finally_block_does_not_hide_a_lost_response(self):
+        def fail_in_kazoo(error):
+            response = kazoo.client.KazooClient().handler.async_result()
+            response.set_exception(error)
+            response.get()
+
+        def ending(first):
+            def write_and_unlock():
+                try:
+                    fail_in_kazoo(first)
+                finally:
+                    fail_in_kazoo(kazoo.exceptions.NoNodeError())
+
+            return type(raised(retry(9, "single_write")(write_and_unlock)))
+
+        self.assertIs(ending(kazoo.exceptions.ConnectionLoss()), InDoubt)
+        self.assertIs(ending(kazoo.exceptions.NoAuthError()), kazoo.exceptions.NoNodeError)
+
+
+class ForeignNames(unittest.TestCase):
+    def test_each_exists_in_the_installed_library(self):
+        for module in _foreign.NATS_STORES:
+            importlib.import_module(module)
+        for module, name in _foreign.NAMES:
+            with self.subTest(module=module, name=name):
+                owner, _, last = name.rpartition(".")
+                found = importlib.import_module(module)
+                found = getattr(found, owner) if owner else found
+                # An attribute of an instance is set by its constructor.
+                self.assertTrue(last in vars(found) or last in found.__init__.__code__.co_names)
 
 
 class HostileText(unittest.TestCase):

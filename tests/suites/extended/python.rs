@@ -95,7 +95,7 @@ fn mypy_reports_exactly_the_expected_errors() {
     // with type aliases or cached functions are excluded.
     std::fs::write(
         home.join("allowlist"),
-        "derrno\\._(clients|from_error|values|words)\\..*\nderrno\\._native\\.__all__\n",
+        "derrno\\._(clients|traceback|values|words)\\..*\nderrno\\._native\\.__all__\n",
     )
     .expect("the file can be written");
     let mut stubtest = Command::new(python());
