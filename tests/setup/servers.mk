@@ -4,8 +4,13 @@
 JARS = $(BUILD)/jars
 JAR_SETS = curator fluss-server fluss-client fluss-latest jmh kafka nats zookeeper
 GO = $(BUILD)/go
+# The last release of each older series. `make verify` uses only the first.
+OLDER_NATS = 2.10.29 2.11.17 2.12.15
+NATS_SERIES = $(basename $(OLDER_NATS))
+GO_INSTALL = GOMODCACHE=$(abspath $(GO))/modules GOCACHE=$(abspath $(GO))/cache CGO_ENABLED=0 \
+	go install -modcacherw -buildvcs=false -ldflags='-s -w' -gcflags=all=-dwarf=false
 
-setup-servers: $(JARS)/done $(JARS)/plugins.done $(BUILD)/java-11/done $(GO)/done
+setup-servers: $(JARS)/done $(JARS)/plugins.done $(BUILD)/java-11/done $(GO)/done $(GO)/nats-$(firstword $(NATS_SERIES))/nats-server
 
 # After changing pom.xml, run this target with DERRNO_GENERATE=write to record the new checksums.
 $(JARS)/done: tests/setup/java/pom.xml tests/setup/java/jars.sha256
@@ -34,6 +39,8 @@ $(BUILD)/java-11/done:
 
 $(GO)/done: $(wildcard tests/setup/go/go.* tests/setup/go/*/*.go)
 	@command -v go > /dev/null || { echo "nats-server and etcd are built with Go 1.26 or later: install it (see go.dev/dl) and put it on the PATH" >&2; exit 1; }
-	cd tests/setup/go && GOMODCACHE=$(abspath $(GO))/modules GOCACHE=$(abspath $(GO))/cache GOBIN=$(abspath $(GO))/bin CGO_ENABLED=0 \
-		go install -modcacherw -buildvcs=false -ldflags='-s -w' -gcflags=all=-dwarf=false tool ./...
+	cd tests/setup/go && GOBIN=$(abspath $(GO))/bin $(GO_INSTALL) tool ./...
 	touch $@
+
+$(GO)/nats-%/nats-server: | $(GO)/done
+	GOBIN=$(abspath $(@D)) $(GO_INSTALL) github.com/nats-io/nats-server/v2@v$(filter $*.%,$(OLDER_NATS))

@@ -30,9 +30,9 @@ def server(program):
     return [str(ROOT / "tests/setup/server"), program]
 
 
-def go_program(name):
+def go_program(name, directory="bin"):
     """Returns the path of a program that tests/setup/servers.mk builds with Go."""
-    path = SERVERS.parent / "go/bin" / name
+    path = SERVERS.parent / "go" / directory / name
     if not path.exists():
         sys.exit(f"{path} is missing; run `make setup-verify`")
     return str(path)
@@ -56,8 +56,10 @@ def nginx(home, port, settings):
 
 def nats_server():
     """Returns the command prefix that runs Debian's nats-server, or the current release if CURRENT
-    is set.
+    is set. DERRNO_NATS selects an older series, such as "2.10"; see tests/setup/servers.mk.
     """
+    if older := os.environ.get("DERRNO_NATS"):
+        return [go_program("nats-server", f"nats-{older}")]
     return [go_program("nats-server")] if CURRENT else server("usr/sbin/nats-server")
 
 

@@ -20,6 +20,16 @@ fn retry_follows_the_engines_decisions() {
     run(Command::new(python()).arg(root("tests/programs/python/retries.py")));
 }
 
+/// The explorer imitates this acknowledgment for every language. Here a real server sends it.
+#[test]
+fn a_duplicate_that_nats_2_10_has_not_stored_is_not_done() {
+    let mut check = Command::new(python());
+    check.arg(root("systems/nats/live/releases.py"));
+    run(check
+        .args(["rejected", "Python"])
+        .env("DERRNO_NATS", "2.10"));
+}
+
 #[test]
 fn system_pages_print_the_documented_output() {
     for page in std::fs::read_dir(root("docs/systems")).expect("the directory exists") {
