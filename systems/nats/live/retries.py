@@ -5,7 +5,6 @@ See servers.py for the arguments.
 
 import asyncio
 import contextlib
-import json
 import sys
 
 import derrno
@@ -21,21 +20,21 @@ async def contended():
     nc = await servers.connect()
     create_bucket = derrno.retry(60, "idempotent")(nc.jetstream().create_key_value)
     kv = await create_bucket(bucket="values", replicas=len(servers.PORTS))
-    await derrno.retry(60, "idempotent")(kv.put)("visits", b'{"count": 0, "tokens": {}}')
-    update = kv.update
+    await derrno.retry(60, "idempotent")(kv.put)("visits", b"0")
+    js = derrno.JetStream(nc, TIMEOUT)
+    bucket, publish = await js.key_value("values"), js.client.publish
 
-    async def lossy_update(*arguments):
-        await update(*arguments)
-        kv.update = update
-        await recipes.increment(kv, "visits", "second", 0)
+    async def lossy_publish(*arguments):
+        await publish(*arguments)
+        js.client.publish = publish
         raise nats.errors.TimeoutError
 
-    kv.update = lossy_update
-    await recipes.increment(kv, "visits", "first", 0)
-    count = json.loads((await derrno.retry(TIMEOUT, "read")(kv.get)("visits")).value)["count"]
+    js.client.publish = lossy_publish
+    await recipes.increment(bucket, "visits")
+    await recipes.increment(bucket, "visits")
+    count = int((await bucket.get("visits")).value)
     print(f"history | a second increment follows a lost response | the counter is {count}")
 
-    bucket = await derrno.JetStream(nc, TIMEOUT).key_value("values")
     await bucket.create("owner", b"first")
     with contextlib.suppress(nats.js.errors.KeyWrongLastSequenceError):
         await bucket.create("owner", b"second")

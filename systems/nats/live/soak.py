@@ -3,7 +3,6 @@
 import asyncio
 import base64
 import contextlib
-import json
 import subprocess
 
 import derrno
@@ -13,7 +12,6 @@ from driver import NETWORK_FAULTS, Driver, Writer
 from link import Link, api
 from process import free_port, nats_server, until
 from recipes import nats as recipes
-from writers import VALUES_PER_LANE
 
 STREAMS = "soak", "KV_soak"
 DUPLICATE_WINDOW = 120  # seconds; the server's default
@@ -41,24 +39,24 @@ async def with_recipe(urls, recipe, **timeout):
         js = connection.jetstream(**timeout)
         kv = await js.key_value("soak")
         wrapper = derrno.JetStream(connection, DUPLICATE_WINDOW / 2)
+        bucket = await wrapper.key_value("soak")
 
         async def publish(value):
             await wrapper.publish(f"soak.{value}")
 
         async def counter(value):
-            await recipes.increment(kv, "counter", str(value // VALUES_PER_LANE), value)
+            await recipes.increment(bucket, "counter")
 
         @derrno.retry(30, "idempotent")
         async def publish_without_id(value):
             await js.publish(f"soak.{value}", b"")
 
         @derrno.retry(30, "idempotent", rereads=True)
-        async def counter_without_token(value):
+        async def counter_without_id(value):
             entry = await kv.get("counter")
-            count = json.loads(entry.value)["count"] + 1
-            await kv.update("counter", json.dumps({"count": count}).encode(), entry.revision)
+            await kv.update("counter", b"%d" % (int(entry.value) + 1), entry.revision)
 
-        writes = publish, counter, publish_without_id, counter_without_token
+        writes = publish, counter, publish_without_id, counter_without_id
         yield next(write for write in writes if write.__name__ == recipe)
     finally:
         await connection.close()
@@ -77,7 +75,7 @@ async def create_counter(direct):
     @derrno.retry(60, "idempotent")
     async def create():
         kv = await connection.jetstream().create_key_value(bucket="soak", replicas=3, direct=direct)
-        await kv.put("counter", b'{"count": 0, "tokens": {}}')
+        await kv.put("counter", b"0")
 
     await create()
     await connection.close()
@@ -133,20 +131,20 @@ class Cluster(Driver):
 
     def counter(self, lanes=3, **settings):
         settings = dict(ports=self.relayed, **settings)
-        return Writer("counter", settings, lanes, 0.2, recipe="key-value counter", counter=True)
+        # Later writes of the other lanes can hide the outcome of a write whose reply was lost.
+        options = dict(recipe="key-value counter", counter=True, doubt_after=("conflict",))
+        return Writer("counter", settings, lanes, 0.2, **options)
 
     def wrong_writers(self):
         publish = dict(ports=self.relayed, recipe="publish_without_id", timeout=1)
         return [
             Writer("publish", publish, recipe="publish"),
-            self.counter(lanes=1, recipe="counter_without_token", timeout=1),
+            self.counter(lanes=1, recipe="counter_without_id", timeout=1),
         ]
 
     def counters(self):
         reply = servers.ask("STREAM.MSG.GET.KV_soak", {"last_by_subj": "$KV.soak.counter"})
-        return {
-            "key-value counter": json.loads(base64.b64decode(reply["message"]["data"]))["count"]
-        }
+        return {"key-value counter": int(base64.b64decode(reply["message"]["data"]))}
 
     def needs_no_fault(self, code):
         return code.kind == "conflict"

@@ -6,7 +6,6 @@ Values are written as sequence nodes where possible, so that duplicates are dete
 import contextlib
 import ctypes
 import functools
-import json
 import math
 import threading
 import time
@@ -17,11 +16,10 @@ from ensemble import Ensemble, ask
 from kazoo.client import KazooClient
 from kazoo.retry import KazooRetry
 from process import free_port
-from recipes import zookeeper as recipes
 from writers import VALUES_PER_LANE
 
 SEQUENCE, READ_ONLY = 2, 1  # libzookeeper flags
-RECIPES = "create", "claim", "sequential create", "counter", "locked counter"
+RECIPES = "create", "contested create", "sequential create", "counter", "locked counter"
 starting, lasting = threading.Lock(), contextlib.ExitStack()
 
 
@@ -105,20 +103,21 @@ def recipe(hosts, name):
         # Only `Lock` and `client.retry` use this setting. The recipes' calls are sent once.
         command_retry=KazooRetry(max_tries=-1, max_delay=0.3),
     )
-    zk = derrno.ZooKeeper(client)
+    zk = derrno.ZooKeeper(client, "/receipts")
 
     def create(value):
-        zk.create_once(f"/soak/{value}")
+        zk.create(f"/soak/{value}")
 
-    def claim(value):
+    def contested(value):
         # The lanes compete for the same paths.
-        zk.claim(f"/created/{value % VALUES_PER_LANE}", b"%d" % value)
+        zk.create(f"/created/{value % VALUES_PER_LANE}", b"%d" % value)
 
     def sequential(value):
-        zk.create_sequential_once("/soak", b"", str(value))
+        zk.create(f"/soak/{value}-", sequence=True)
 
     def counter(value):
-        recipes.increment(client, "/counter", str(value // VALUES_PER_LANE), value)
+        shared = zk.Counter("/counter")
+        shared += 1
 
     def locked(value):
         """A write by a former lock holder would lose an increment."""
@@ -126,13 +125,13 @@ def recipe(hosts, name):
         lock.acquire()
         try:
             count = int(zk.get("/locked")[0] or 0)
-            zk.set_locked(lock, "/locked", b"%d" % (count + 1))
+            zk.with_lock(lock).set("/locked", b"%d" % (count + 1))
         finally:
             client.retry(lock.release)
 
     client.start()
     try:
-        yield dict(zip(RECIPES, (create, claim, sequential, counter, locked)))[name]
+        yield dict(zip(RECIPES, (create, contested, sequential, counter, locked)))[name]
     finally:
         client.stop()
         client.close()
@@ -180,7 +179,6 @@ class Cluster(Driver):
             retry = KazooRetry(max_tries=10)
             for path in "/soak", "/created", "/counter", "/locked":
                 retry(client.ensure_path, path)
-            retry(client.set, "/counter", b'{"count": 0, "tokens": {}}')
 
     def writers(self):
         direct, relayed = (
@@ -202,7 +200,6 @@ class Cluster(Driver):
                 patience=math.inf,  # losing a race for a path is not a reason to reconnect
                 recipe=name,
                 counter=name.endswith("counter"),
-                doubt_after=("not_found",) if name == "locked counter" else (),  # a lost lock
             )
             for name in RECIPES
         ]
@@ -235,7 +232,7 @@ class Cluster(Driver):
         with session(self.ensemble.names) as client:
             client.sync("/counter")
             return {
-                "counter": json.loads(client.get("/counter")[0])["count"],
+                "counter": int(client.get("/counter")[0] or 0),
                 "locked counter": int(client.get("/locked")[0] or 0),
             }
 
