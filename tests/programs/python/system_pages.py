@@ -10,7 +10,6 @@ import ast
 import asyncio
 import contextlib
 import http.server
-import inspect
 import io
 import json
 import pathlib
@@ -21,7 +20,7 @@ import threading
 from types import SimpleNamespace
 from unittest.mock import AsyncMock, Mock
 
-from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing
+from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing, until
 
 EXAMPLE = re.compile(
     r"^(?:<!-- (examples/\S+) -->\n+)?```python\n(.*?)^```\n(?:\n```text\n(.*?)^```)?", re.M | re.S
@@ -41,16 +40,10 @@ def losing(error):
                 raise error
             return result
 
-        def call(*args, **kwargs):
-            result = original(*args, **kwargs)
-            if method.endswith("_async"):  # kazoo returns a future
-                result.wait()
-            return deliver(result)
-
-        async def call_async(*args, **kwargs):
+        async def call(*args, **kwargs):
             return deliver(await original(*args, **kwargs))
 
-        setattr(client, method, call_async if inspect.iscoroutinefunction(original) else call)
+        setattr(client, method, call)
 
     return lose_response
 
@@ -133,14 +126,19 @@ async def nats(directory):
 async def zookeeper(directory):
     from ensemble import Ensemble
     from kazoo.client import KazooClient
-    from kazoo.exceptions import ConnectionLoss
+    from relay import Relay
 
-    client = KazooClient(
-        Ensemble(directory, [free_port() for _ in range(3)]).names, timeout=TIMEOUT
-    )
+    hosts = Ensemble(directory, [free_port() for _ in range(3)]).names
+    relay = Relay(int(hosts.rpartition(":")[2]), "zookeeper")
+    client = KazooClient(f"127.0.0.1:{relay.port}", timeout=TIMEOUT)
     client.start(TIMEOUT)
-    hosts = ",".join(f"{host}:{port}" for host, port in client.hosts)
-    yield {"client": client, "hosts": hosts, "lose_response": losing(ConnectionLoss)}
+
+    def lose_response():
+        until("no deletion is in flight", lambda: not client.get_children("/receipts"))
+        relay.lose_once("response", b"/receipts/")
+
+    yield {"client": client, "hosts": hosts, "lose_response": lose_response}
+    assert relay.injected
     client.stop()
 
 
