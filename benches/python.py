@@ -5,6 +5,7 @@ them. Each ratio is taken within one round.
 """
 
 import asyncio
+import functools
 import itertools
 import logging
 import os
@@ -80,6 +81,10 @@ async def succeed_async(*_):
     pass
 
 
+async def acknowledge(*_, ack=nats.js.api.PubAck("orders", 1)):
+    return ack
+
+
 def successes():
     def loop():
         for attempt in derrno.retry(5, "idempotent"):
@@ -93,15 +98,14 @@ def successes():
     # These clients answer at once, which leaves the cost of the wrapper and its checks.
     response = types.SimpleNamespace(wait=lambda _: None, ready=lambda: True, get=succeed)
     client, connection = KazooClient(), nats.NATS()
-    client.get_async = client.create_async = lambda *_: response
-    zk, js = derrno.ZooKeeper(client), derrno.JetStream(connection)
-    js.client.publish = succeed_async
-    with mock.patch.object(KazooClient, "connected", True):
+    client.get_async = lambda *_: response
+    zk, js = derrno.ZooKeeper(client, "/receipts"), derrno.JetStream(connection)
+    js.client.publish = acknowledge
+    with mock.patch.object(KazooClient, "client_id", (1, b"")):
         cases = {
             "`@backoff.on_exception`": by_backoff(succeed),
             "`@derrno.retry`": by_derrno(succeed),
             "`ZooKeeper.get`": lambda: zk.get("/a"),
-            "`ZooKeeper.create_once`": lambda: zk.create_once("/a", b"tea"),
             "`KazooRetry`": lambda: by_kazoo.copy()(succeed),
             "`for attempt in derrno.retry(...)`": loop,
             "`@tenacity.retry`": by_tenacity(succeed),
@@ -151,10 +155,21 @@ def imports():
     table("import", {name: importer(name) for name in ("tenacity", "backoff", "derrno")}, "ms")
 
 
-def against(bare, wrapped, make_timer):
-    (bare_name, bare_call), (name, call) = bare, wrapped
-    timers = (make_timer(each, REQUESTS, time.perf_counter) for each in (bare_call, call))
-    table("on a healthy server", dict(zip((bare_name, name), timers)))
+def against(name, bare, wrapped, make_timer, traffic):
+    """Prints one row. `traffic` returns how many requests were sent, and how many were awaited."""
+    timers = [make_timer(each, REQUESTS, time.perf_counter) for each in (bare, wrapped)]
+    rounds = [[measure() for measure in timers] for _ in range(ROUNDS + 1)][1:]
+    low, ratio, high = statistics.quantiles(ours / theirs for theirs, ours in rounds)
+    costs = [f"{statistics.median(times) * 1e6:.0f}" for times in zip(*rounds)]
+    counts = []
+    for measure in timers:
+        before = traffic()
+        measure()
+        sent, awaited = ((now - then) / REQUESTS for now, then in zip(traffic(), before))
+        more = f", and {sent - awaited:.0f} in the background" * (round(sent - awaited) > 0)
+        counts.append(f"{awaited:.0f}{more}")
+    cells = f"`{name}`", *costs, f"{ratio:.2f}", f"{low:.2f} to {high:.2f}", *counts
+    print(f"| {' | '.join(cells)} |", flush=True)
 
 
 def on_nats(home):
@@ -163,16 +178,35 @@ def on_nats(home):
     js = derrno.JetStream(connection)
     wait(js.add_stream(name="orders"))
     kv = wait(js.create_key_value(bucket="owners"))
-    against(
-        ("nats-py's `publish`, without an ID", lambda: js.client.publish("orders", b"tea")),
-        ("`JetStream.publish`", lambda: js.publish("orders", b"tea")),
-        async_timer,
-    )
-    against(
-        ("nats-py's `create`", lambda: kv.client.create(f"k{next(NUMBERS)}", b"me")),
-        ("`KeyValue.create`, which reads first", lambda: kv.create(f"k{next(NUMBERS)}", b"me")),
-        async_timer,
-    )
+    revision = wait(kv.put("key", b""))
+
+    def publish(client):
+        return lambda: client.publish("orders", b"tea")
+
+    def create(client):
+        return lambda: client.create(f"k{next(NUMBERS)}", b"me")
+
+    def update(client):
+        async def call():
+            nonlocal revision
+            revision = await client.update("key", b"tea", revision)
+
+        return call
+
+    def delete(client):
+        async def call():  # a marker is the key's next revision
+            nonlocal revision
+            await client.delete("key", revision)
+            revision += 1
+
+        return call
+
+    def traffic():
+        return connection.stats["out_msgs"], connection.stats["out_msgs"]
+
+    for wrapper, call in (js, publish), (kv, update), (kv, delete), (kv, create):
+        name = f"{type(wrapper).__name__}.{call.__name__}"
+        against(name, call(wrapper.client), call(wrapper), async_timer, traffic)
     wait(connection.close())
 
 
@@ -193,15 +227,33 @@ def on_zookeeper(home):
     server.up()
     client = KazooClient(f"127.0.0.1:{port}", process.TIMEOUT)
     client.start(process.TIMEOUT)
-    zk = derrno.ZooKeeper(client)
-    against(
-        ("kazoo's `get`", lambda: client.get("/")), ("`ZooKeeper.get`", lambda: zk.get("/")), timer
-    )
-    against(
-        ("kazoo's `create`", lambda: client.create(f"/{next(NUMBERS)}", b"tea")),
-        ("`ZooKeeper.create_once`", lambda: zk.create_once(f"/{next(NUMBERS)}", b"tea")),
-        timer,
-    )
+    zk, created = derrno.ZooKeeper(client, "/receipts"), []
+    sent, awaited = itertools.count(), itertools.count()
+
+    def counted(function, counter):
+        return lambda *arguments, **options: (next(counter), function(*arguments, **options))[1]
+
+    result = type(client.handler.async_result())
+    client._call, result.get = counted(client._call, sent), counted(result.get, awaited)
+
+    def create(zk):
+        created.append(zk.create(f"/{next(NUMBERS)}", b"tea"))
+
+    def transaction(zk):
+        with zk.transaction() as both:
+            both.set_data("/", b"tea")
+            both.create("/job-", sequence=True)
+
+    calls = {
+        "get": lambda zk: zk.get("/"),
+        "set": lambda zk: zk.set("/", b"tea"),
+        "create": create,
+        "delete": lambda zk: zk.delete(created.pop()),
+        "transaction": transaction,
+    }
+    for name, call in calls.items():
+        both = (functools.partial(call, each) for each in (client, zk))
+        against(f"ZooKeeper.{name}", *both, timer, lambda: (next(sent), next(awaited)))
     client.stop()
     server.end()
 
@@ -215,11 +267,16 @@ Python {platform.python_version()} on {os.cpu_count()} cores, at a load average 
 
 The cases of a table take turns for {ROUNDS} rounds. The time is their median, and the ratio
 compares a case with the first of its table in the same round. The first four tables count CPU time,
-and their wrappers have a client that answers at once. The others count elapsed time, with one
-server on loopback.""")
+and their wrappers have a client that answers at once. The last counts elapsed time, with one
+server on loopback. A `create` in a bucket reads the key first, and a write to ZooKeeper then
+deletes its receipt.""")
 successes()
 classification()
 imports()
+print("""
+| on a healthy server | bare client, µs | derrno, µs | ratio | quartiles | \
+bare client's round trips | derrno's round trips |
+| --- | --- | --- | --- | --- | --- | --- |""")
 with tempfile.TemporaryDirectory() as directory:
     on_nats(directory)
     on_zookeeper(directory)
