@@ -11,7 +11,6 @@ import os
 import pathlib
 import queue
 import resource
-import runpy
 import shutil
 import sys
 import tempfile
@@ -24,6 +23,7 @@ sys.path.insert(1, str(HERE.parents[1] / "programs/python"))
 sys.dont_write_bytecode = True
 
 import process
+import registry
 import table
 from cell import Cell, Missed, NoProgress, Program, Unsafe
 from faults import FAULTS, Election, applies
@@ -193,31 +193,18 @@ def main():
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
 
-    languages = [runpy.run_path(str(path)) for path in sorted(HERE.glob("clients/*.py"))]
-    known = [client for language in languages for client in language["CLIENTS"]]
-    clients = [
-        client
-        for client in known
-        if options.client.lower()
-        in ("all", client.name.lower(), client.language.lower(), client.system)
-        if options.write in ("all", *client.writes)
-    ]
+    clients = [c for c in registry.clients(options.client) if options.write in ("all", *c.writes)]
     if not clients:
-        choices = (f"\n  {client.name}: {', '.join(client.writes)}" for client in known)
+        choices = (f"\n  {each.name}: {', '.join(each.writes)}" for each in registry.clients())
         parser.error(f"no such client or write; choose from:{''.join(choices)}")
     # A TemporaryDirectory would be deleted by the first forked process that exits.
     home = tempfile.mkdtemp(prefix="derrno-matrix-")
     try:
-        commands = {}
-        for client in clients:
-            scratch = pathlib.Path(home, client.language)
-            scratch.mkdir(exist_ok=True)
-            commands[client] = client.command(scratch)
-        failed = run_systems(commands, pathlib.Path(home), options)
+        failed = run_systems(registry.build(clients, home), pathlib.Path(home), options)
     finally:
         shutil.rmtree(home, ignore_errors=True)
     if options.client == "all" or options.record:
-        if not table.is_current("code only", table.code_only(languages), options.record):
+        if not table.is_current("code only", table.code_only(registry.languages()), options.record):
             failed.append("the table")
     sys.exit(f"the matrix failed: {', '.join(failed)}" if failed else 0)
 
