@@ -1,6 +1,7 @@
 package derrno
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -50,15 +51,16 @@ type RequestError struct {
 	// 0 if the request is not in doubt, or if no fact would settle it.
 	MissingFacts Facts
 
-	last  error
-	doubt Doubt
+	last       error
+	doubt      Doubt
+	whyStopped string // replaces the usual description of StopReason
 }
 
 func (h *history) outcome(last error, attempts int) error {
 	if h.step == done {
 		return nil
 	}
-	return &RequestError{h.obstacle, attempts, h.missingFacts(), last, h.reasons()}
+	return &RequestError{h.obstacle, attempts, h.missingFacts(), last, h.reasons(), h.whyStopped}
 }
 
 // Error describes the last error, the outcome, the stop reason and any missing facts.
@@ -69,7 +71,7 @@ func (e *RequestError) Error() string {
 	} else if e.doubt != DoubtUnknown {
 		outcome += ": " + e.doubt.String()
 	}
-	text := fmt.Sprintf("%v (%s; %s)", e.last, outcome, stopMessages[e.StopReason])
+	text := fmt.Sprintf("%v (%s; %s)", e.last, outcome, cmp.Or(e.whyStopped, stopMessages[e.StopReason]))
 	if e.MissingFacts == 0 {
 		return text
 	}
@@ -82,6 +84,9 @@ func (e *RequestError) Unwrap() error { return e.last }
 
 // Is reports whether target is the context error that corresponds to the stop reason.
 func (e *RequestError) Is(target error) bool {
+	if e.whyStopped != "" { // a client was closed, for example, but no context has ended
+		return false
+	}
 	return e.StopReason == StopCancelled && target == context.Canceled ||
 		e.StopReason == StopDeadline && target == context.DeadlineExceeded
 }

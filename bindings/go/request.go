@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"math"
 	"time"
+
+	"example.com/derrno/bindings/go/internal/stop"
 )
 
 // Forever is a Timeout or a DedupWindow that never ends.
@@ -163,6 +165,23 @@ type loop struct {
 	doubtSince time.Time // the start of the first attempt in doubt, when its key had the age KeyAge
 }
 
+// isStoppedBy ends the request if err is a stop.Error.
+func (l *loop) isStoppedBy(err error) bool {
+	s, ok := err.(*stop.Error)
+	if !ok {
+		return false
+	}
+	if s.Cause != nil {
+		l.last, l.canVerify = s.Cause, false
+		l.failed(s.Cause, l.Facts)
+	} else if l.step == send {
+		l.attempts--
+	}
+	l.stop(StopReason(s.Reason))
+	l.whyStopped = s.Description
+	return true
+}
+
 // checkWindow forbids the next attempt if the server may have forgotten the key by then.
 func (l *loop) checkWindow() {
 	if l.step != send || l.op&OpUnique == 0 || l.doubt == 0 || l.DedupWindow == Forever {
@@ -187,7 +206,11 @@ func (l *loop) attempt(parent context.Context) {
 	}
 	ctx, cancel := withTimeout(parent, l.AttemptTimeout)
 	defer cancel()
-	l.last = withContextError(ctx, l.Send(ctx))
+	err := l.Send(ctx)
+	if l.isStoppedBy(err) {
+		return
+	}
+	l.last = withContextError(ctx, err)
 	if l.last == nil {
 		l.step = done
 		l.Budget.recordSuccess()
@@ -227,6 +250,9 @@ func (l *loop) check(parent context.Context) {
 		}
 	})()
 	answer, err := l.Verify(ctx)
+	if l.isStoppedBy(err) {
+		return
+	}
 	v := FromError(withContextError(ctx, err)).Verdict
 	l.verified(answer, v)
 	if l.step != verify {

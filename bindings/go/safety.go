@@ -28,6 +28,8 @@ type history struct {
 	keyWasRejected bool
 	wasVerified    bool // since the latest attempt
 	factAddedDoubt bool // no other fact clears such a reason
+
+	whyStopped string // the description of a stop.Error
 }
 
 const options = OpTransaction | OpRereads | OpNewSession

@@ -12,6 +12,7 @@ import (
 
 	derrno "example.com/derrno/bindings/go"
 	"example.com/derrno/bindings/go/internal/call"
+	"example.com/derrno/bindings/go/internal/stop"
 )
 
 const defaultStatementTimeout = 5 * time.Second
@@ -44,7 +45,8 @@ func (db DB) Resumed() DB {
 
 // Transact runs body in a transaction, and commits it at most once. If the database is locked, or the
 // connection or the leader is lost before the commit, it runs body again. If body returns an error,
-// nothing is committed. If the reply to the commit is lost, the call ends in doubt; use
+// nothing is committed, and it runs again only if one of its statements failed. Nothing is committed
+// once ctx has ended. If the reply to the commit is lost, the call ends in doubt; use
 // [DB.TransactIdempotent] to avoid that.
 //
 // Because it can run several times, body must have no effect except through tx. It must not execute
@@ -100,12 +102,17 @@ func (db DB) attempt(ctx context.Context, op derrno.Operation, body func(*Tx) er
 	}
 	err = body(tx)
 	tx.closeRows()
-	if err != nil || tx.err != nil {
-		// What the body makes of a failed statement must not hide why it failed.
-		err = withCause(err, tx.err)
+	if failure := cmp.Or(tx.err, ctx.Err()); err != nil || failure != nil {
 		_, rollbackErr := tx.exec("ROLLBACK", nil)
 		hasEnded = rollbackErr == nil
-		return derrno.WithFacts(err, derrno.FactBeforeCommit)
+		// What the body makes of a failed statement must not hide why it failed.
+		err = derrno.WithFacts(withCause(err, failure), derrno.FactBeforeCommit)
+		if failure == nil { // the body's own error can look like a lost connection, as io.EOF does
+			return &stop.Error{
+				Reason: string(derrno.StopNotRetryable), Description: "no statement failed", Cause: err,
+			}
+		}
+		return err
 	}
 
 	_, err = tx.exec("COMMIT", nil)

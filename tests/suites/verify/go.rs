@@ -36,11 +36,12 @@ fn the_source_passes_gofmt_and_vet() {
 fn no_package_links_a_dependency_or_another_system() {
     let module = stdout(&mut go("bindings/go", "list -m"));
     let module = module.trim();
+    let (stop, table) = ("/internal/stop", "/internal/table");
     let packages: [(&str, &[&str]); 4] = [
-        ("", &[]),
-        ("/dqlite", &["", "/internal/call"]),
-        ("/nats", &[]),
-        ("/zookeeper", &[]),
+        ("", &[stop, table]),
+        ("/dqlite", &[stop, table, "", "/internal/call"]),
+        ("/nats", &[table]),
+        ("/zookeeper", &[table]),
     ];
     for (package, imports) in packages {
         let mut list = go("bindings/go", "list -deps -f");
@@ -48,7 +49,7 @@ fn no_package_links_a_dependency_or_another_system() {
             "{{if not .Standard}}{{.ImportPath}}{{end}}",
             &format!("{module}{package}"),
         ]);
-        let expected = [&["/internal/table"], imports, &[package]].concat();
+        let expected = [imports, &[package]].concat();
         let expected = expected.iter().map(|path| module.to_owned() + path + "\n");
         assert_eq!(stdout(&mut list), expected.collect::<String>());
     }

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"os"
 	"sync"
@@ -99,6 +100,30 @@ func TestATransactionIsNeverAppliedInPart(t *testing.T) {
 	Equal(t, rows(), 3)
 	commits := func(tx *dqlite.Tx) error { return Err(tx.Exec(insert + "; COMMIT")) }
 	Equal(t, derrno.InDoubt(db.Transact(ctx, commits)), true)
+}
+
+func TestTheBodyIsRepeatedOnlyIfAStatementFailed(t *testing.T) {
+	proxy, client := connect(t, "repeats")
+	ctx, db := context.Background(), dqlite.DB{Client: client, StatementTimeout: time.Minute}
+	runs := 0
+	err := db.Transact(ctx, func(*dqlite.Tx) error { runs++; return io.ErrUnexpectedEOF })
+	Equal(t, runs == 1 && errors.Is(err, io.ErrUnexpectedEOF) && !derrno.InDoubt(err), true)
+
+	proxy.Lose("SELECT", "")
+	OK(db.Transact(ctx, func(tx *dqlite.Tx) error { runs++; return Err(tx.Query("SELECT 1")) }))
+	Equal(t, runs, 3)
+}
+
+func TestNothingIsCommittedAfterCancellation(t *testing.T) {
+	_, client := connect(t, "cancelled")
+	Must(client.Exec("CREATE TABLE log (n)"))
+	ctx, cancel := context.WithCancel(context.Background())
+	err := dqlite.DB{Client: client, StatementTimeout: time.Minute}.Transact(ctx, func(tx *dqlite.Tx) error {
+		defer cancel()
+		return Err(tx.Exec("INSERT INTO log VALUES (1)"))
+	})
+	Equal(t, errors.Is(err, context.Canceled) && !derrno.InDoubt(err), true)
+	Equal(t, number(client, "SELECT count(*) FROM log"), 0)
 }
 
 func TestDqlite(t *testing.T) {
