@@ -43,7 +43,7 @@ LYCHEE = $(BUILD)/conda/bin/lychee --offline --include-fragments --no-progress
 
 # Every step runs even if an earlier one fails, so that one long run shows all failures. `cargo test` already
 # finds stale files; the check here shows that the generator builds without the tables that it writes.
-verify: ## run the tests for other servers, the fault matrix, upstream checks, all boards and installation
+verify: ## run the tests for other servers, the fault matrix and explorer, upstream checks, all boards and installation
 	$(STEP) setup-verify $(MAKE) --no-print-directory setup-verify
 	$(STEP) generator $(CARGO) xtask generate --check
 	$(BUILD)/conda/bin/actionlint .github/workflows/*.yml
@@ -53,6 +53,7 @@ verify: ## run the tests for other servers, the fault matrix, upstream checks, a
 	$(STEP) suites $(TEST) $$suites -- $(RELEASE_CHECKS:%=--skip %) || failed="$$failed suites"; \
 	DERRNO_SERVERS=current $(STEP) live $(LIVE) --skip systems::dqlite:: || failed="$$failed live"; \
 	$(STEP) matrix $(PYTHON)/bin/python tests/suites/matrix || failed="$$failed matrix"; \
+	$(STEP) explorer $(PYTHON)/bin/python tests/suites/explore || failed="$$failed explorer"; \
 	$(STEP) core $(TEST) -p derrno --all-features || failed="$$failed core"; \
 	$(STEP) cli $(TEST) -p derrno-cli --all-features || failed="$$failed cli"; \
 	$(STEP) site $(TEST) -p derrno-site || failed="$$failed site"; \
@@ -60,6 +61,7 @@ verify: ## run the tests for other servers, the fault matrix, upstream checks, a
 
 release-check: setup-verify ## run the slowest checks of packaging and of the related systems (not in CI)
 	$(TEST) --test verify -- $(RELEASE_CHECKS)
+	$(PYTHON)/bin/python tests/suites/explore --events 3
 
 safety: setup-test setup-servers ## check the safety rules of Rust, C, Go and Java against each other and against the model
 	$(TEST) -q --lib --test default --test extended --test verify -- retry:: retry_c::the_c_state vendor::both_providers_conform agrees_with_rust

@@ -35,7 +35,7 @@ class Servers(Backend):
     # A request keeps waiting for its reply while the client reconnects.
     needs_timeout = (
         *Backend.needs_timeout,
-        *("reply_reset", "reply_partial", "reply_refused", "rival_reply_lost", "leader_change"),
+        *("reply_reset", "reply_partial", "reply_refused", "leader_change"),
     )
     absent = NO_COMMIT | NO_SESSION
 
@@ -102,11 +102,6 @@ class Servers(Backend):
         cell.trap = types.SimpleNamespace(intercept=misdirect)
         yield b"NATS/1.0 503"
         cell.trap = None
-
-    def occupy(self, cell):
-        subject = f"$KV.{stream_of(cell)}.{cell.key}"
-        as_create = {"Nats-Expected-Last-Subject-Sequence": 0}
-        assert Link(self.ports[0], {}).ask(subject, b"rival", as_create).status == "not_an_error"
 
     def answer_as_stranger(self, request):
         """Replies as a subscriber that is not a stream, and returns the reply."""

@@ -54,9 +54,6 @@ class Servers(Backend):
             return int(self.latest(self.zk.get, f"/{cell.name}/data")[0] == key.encode())
         return sum(key in name for name in self.latest(self.zk.get_children, f"/{cell.name}"))
 
-    def occupy(self, cell):
-        self.zk.create(f"/{cell.name}/{cell.key}", b"rival")
-
     def change_leader(self, cells):
         for server in self.ensemble.servers.values():
             if server.process.poll() is not None:  # an earlier call killed it

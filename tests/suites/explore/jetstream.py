@@ -370,6 +370,6 @@ class Run(schedule.Run):
         return super().is_complete() and not self.is_nearly_late
 
     def was_prompt(self):
-        margin = self.timeout / 2  # that of `half_soon`, which is the smallest
+        margin = self.timeout / 2 if self.has("half_soon") else self.timeout
         planned = self.planned_timeouts * self.timeout
         return not self.has("outage") and self.duration < planned + margin

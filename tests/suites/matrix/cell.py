@@ -77,7 +77,6 @@ class Cell:
         self.name, self.started = f"cell{next(_CELLS):04}", time.monotonic()
         self.dialog, self.outcomes, self.trap, self.key = [], [], None, None
         self.delay = 0  # of each response, in seconds
-        self.occupied = set()  # the keys of which a rival has stored one copy
         self.responses = collections.defaultdict(bytes)  # by connection
         self.relays = [
             Relay(port, backend.framing, intercept=self._intercept) for port in backend.ports
@@ -160,8 +159,7 @@ class Cell:
 
     def stored(self, key=None):
         """Returns how many copies the client has stored of a key, by default the current one."""
-        key = key or self.key
-        return self.backend.count(self, key) - (key in self.occupied)
+        return self.backend.count(self, key or self.key)
 
     def open(self):
         """Connects, and writes a first key. On a busy machine, a short timeout can fail either."""

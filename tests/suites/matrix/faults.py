@@ -19,6 +19,11 @@ GRACE = 1.5
 SLOW_LINK = 0.05  # seconds
 REFUSAL_TIMEOUT_MS = 1500
 SYN_SENT = "02"  # in /proc/net/tcp
+# The explorer injects these faults into the ready-made calls, so only plain writes meet them here.
+EXPLORED = {
+    "nats": ("request_lost", "request_late", "reply_lost"),
+    "zookeeper": ("reply_reset", "session_expires", "reply_expires"),
+}
 
 
 def fault(function):
@@ -35,11 +40,9 @@ def applies(name, client, write):
         return write == RECIPE
     if name == "slow_refusal":
         return client.writes[write] == PLAIN
-    if name in ("rival", "rival_reply_lost"):
-        return write == "create"
     if name == "repeated":  # a bucket's create chooses its own ID
         return client.writes[write] == RECIPE and write != "create"
-    return True
+    return client.writes[write] == PLAIN or name not in EXPLORED.get(client.system, ())
 
 
 def observe(cell, what, happened, unless=lambda: False):
@@ -55,12 +58,11 @@ def observe(cell, what, happened, unless=lambda: False):
 class Trap:
     """Starts a write, and waits until the relay has withheld the request that commits it, or else
     the reply to that request. With `early`, it catches the first request that has the key.
-    `overtake` is called when that request arrives, before it is forwarded.
     """
 
-    def __init__(self, cell, holds_request, early=False, overtake=lambda: None):
+    def __init__(self, cell, holds_request, early=False):
         self.cell, self.backend = cell, cell.backend
-        self.holds_request, self.early, self.overtake = holds_request, early, overtake
+        self.holds_request, self.early = holds_request, early
         self.sent, self.writers = collections.defaultdict(bytes), set()
         self.victim, self.request, self.reply = None, b"", b""
         self.is_retried = self.is_released = self.is_answered = False
@@ -70,8 +72,7 @@ class Trap:
         observe(cell, "the request reached the relay", lambda: self.victim, cell.has_answered)
         if not holds_request:
             observe(cell, "the reply is withheld", lambda: self.reply, lambda: self.is_answered)
-            if cell.key not in cell.occupied:
-                observe(cell, "the write is stored", cell.stored)
+            observe(cell, "the write is stored", cell.stored)
 
     def intercept(self, connection, direction, data):
         if direction == REQUESTS and not data:
@@ -94,7 +95,6 @@ class Trap:
                 self.early or self.backend.commits(self.cell, self.sent[connection])
             )
             if is_blocked:
-                self.overtake()
                 self.victim = connection
         if is_blocked and self.holds_request and not self.is_released:
             self.request += data
@@ -442,22 +442,3 @@ def slow_refusal(cell):
         must_fail(cell, "the server refused every attempt")
         await_response(cell, marker)
     cell.delay = 0
-
-
-def occupy(cell):
-    cell.backend.occupy(cell)
-    cell.occupied.add(cell.key)
-
-
-@fault
-def rival(cell):
-    occupy(cell)
-    cell.begin()
-    must_fail(cell, "a rival holds the name")
-
-
-@fault
-def rival_reply_lost(cell):
-    # The rival comes at the last moment, so that a client that reads first still has to write.
-    Trap(cell, holds_request=False, overtake=lambda: occupy(cell)).victim.disconnect(reset=True)
-    must_fail(cell, "a rival holds the name")

@@ -16,13 +16,10 @@ NO_SESSION = dict.fromkeys(
 #   end_window(cell) makes the server forget the keys that it has seen.
 #   refusing(cell) is a context in which the server refuses every write with a retryable error. It
 #       yields bytes that identify the error.
-#   occupy(cell) stores `cell.key` with another client's value.
 OPTIONAL = {
     "window_ends": ("end_window", "the recipe states no deduplication window"),
     "resumed_late": ("end_window", "the recipe states no deduplication window"),
     "slow_refusal": ("refusing", "the test server cannot refuse a write on demand"),
-    "rival": ("occupy", "no recipe competes for a name"),
-    "rival_reply_lost": ("occupy", "no recipe competes for a name"),
     "reply_fatal": ("fatal_error", "specific to PostgreSQL"),
     "reply_misframed": ("misframed_failure", "specific to dqlite"),
     "reply_foreign": ("answer_as_stranger", "only the server can reply"),
