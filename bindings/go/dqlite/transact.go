@@ -79,53 +79,56 @@ func (db DB) run(ctx context.Context, op derrno.Operation, body func(*Tx) error)
 
 // attempt avoids sql.Tx, because go-dqlite's Commit and Rollback have no timeout.
 func (db DB) attempt(ctx context.Context, op derrno.Operation, body func(*Tx) error) error {
-	tx := &Tx{ctx: ctx, timeout: cmp.Or(db.StatementTimeout, defaultStatementTimeout)}
-	connecting, cancel := context.WithTimeout(ctx, tx.timeout)
+	timeout := cmp.Or(db.StatementTimeout, defaultStatementTimeout)
+	connecting, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	conn, err := db.Client.Conn(connecting)
 	if err != nil {
 		return derrno.WithFacts(err, derrno.FactNotSent)
 	}
-	tx.conn = conn
-	hasEnded := false
-	defer func() { // also if body panics
-		tx.closeRows()
-		if !hasEnded {
-			conn.Raw(func(any) error { return driver.ErrBadConn }) // disconnects, which rolls back
+	defer conn.Close()
+	err = call.Invalid(false, derrno.KindInvalidArgument, "Client must use the driver of go-dqlite")
+	conn.Raw(func(raw any) error { // disconnects if body panics
+		hasEnded := true
+		if raw, ok := raw.(connection); ok {
+			hasEnded, err = transact(&guard{ctx: ctx, timeout: timeout, conn: raw}, op, body)
 		}
-		conn.Close()
-	}()
+		if !hasEnded {
+			return driver.ErrBadConn // disconnects, which rolls back
+		}
+		return nil
+	})
+	return err
+}
 
-	_, err = tx.Exec("BEGIN")
+// transact also reports whether the transaction is known to have ended.
+func transact(g *guard, op derrno.Operation, body func(*Tx) error) (hasEnded bool, _ error) {
+	err := g.control("BEGIN")
 	if err != nil {
-		return derrno.WithFacts(err, derrno.FactBeforeCommit)
+		return false, derrno.WithFacts(err, derrno.FactBeforeCommit)
 	}
-	err = body(tx)
-	tx.closeRows()
-	if failure := cmp.Or(tx.err, ctx.Err()); err != nil || failure != nil {
-		_, rollbackErr := tx.exec("ROLLBACK", nil)
-		hasEnded = rollbackErr == nil
+	err, failure := g.run(body)
+	if failure = cmp.Or(failure, g.ctx.Err()); err != nil || failure != nil {
 		// What the body makes of a failed statement must not hide why it failed.
 		err = derrno.WithFacts(withCause(err, failure), derrno.FactBeforeCommit)
 		if failure == nil { // the body's own error can look like a lost connection, as io.EOF does
-			return &stop.Error{
+			err = &stop.Error{
 				Reason: string(derrno.StopNotRetryable), Description: "no statement failed", Cause: err,
 			}
 		}
-		return err
+		return g.control("ROLLBACK") == nil, err
 	}
 
-	_, err = tx.exec("COMMIT", nil)
-	hasEnded = err == nil
-	switch {
+	switch err = g.control("COMMIT"); {
 	case err == nil:
+		return true, nil
 	case strings.Contains(err.Error(), "no transaction is active"): // the body has ended it
-		return derrno.WithFacts(err, derrno.FactSeveralSteps)
+		return false, derrno.WithFacts(err, derrno.FactSeveralSteps)
 	case op&derrno.OpIdempotent != 0 && derrno.InDoubt(err, derrno.FactSentOnce, derrno.FactSingleStep):
 		// A failing leader can send a code that advises against a retry, but only a retry ends the doubt.
-		return derrno.WithKind(err, derrno.KindConnectionLost)
+		return false, derrno.WithKind(err, derrno.KindConnectionLost)
 	}
-	return err
+	return false, err
 }
 
 func withCause(err, cause error) error {
@@ -133,98 +136,4 @@ func withCause(err, cause error) error {
 		return cmp.Or(err, cause)
 	}
 	return fmt.Errorf("%w, after %w", err, cause)
-}
-
-// A Tx runs the statements of one attempt. It is valid only until the body returns, and is not safe
-// for concurrent use.
-//
-// Once a statement has failed, all later ones return its error, and the attempt is rolled back even
-// if the body returns nil. The failure may have ended the transaction, and the later statements would
-// then be committed one by one. To tolerate a constraint violation, use ON CONFLICT.
-type Tx struct {
-	ctx     context.Context
-	timeout time.Duration
-	conn    *sql.Conn
-	err     error // of the first statement that failed
-
-	rows     *sql.Rows // of the previous statement, if that was a query
-	endQuery context.CancelFunc
-}
-
-// Exec is like [sql.Tx.Exec].
-func (tx *Tx) Exec(statement string, arguments ...any) (sql.Result, error) {
-	if tx.hasFailed() {
-		return nil, tx.err
-	}
-	result, err := tx.exec(statement, arguments)
-	tx.err = err
-	return result, err
-}
-
-func (tx *Tx) exec(statement string, arguments []any) (sql.Result, error) {
-	ctx, cancel := context.WithTimeout(tx.ctx, tx.timeout)
-	defer cancel()
-	return tx.conn.ExecContext(ctx, statement, arguments...)
-}
-
-// Query is like [sql.Tx.Query]. go-dqlite has one buffer for each connection, so the next statement
-// fails unless the rows have been closed or read to their end.
-func (tx *Tx) Query(statement string, arguments ...any) (*sql.Rows, error) {
-	if tx.hasFailed() {
-		return nil, tx.err
-	}
-	var ctx context.Context
-	ctx, tx.endQuery = context.WithTimeout(tx.ctx, tx.timeout)
-	tx.rows, tx.err = tx.conn.QueryContext(ctx, statement, arguments...)
-	return tx.rows, tx.err
-}
-
-// QueryRow is like [sql.Tx.QueryRow].
-func (tx *Tx) QueryRow(statement string, arguments ...any) Row {
-	rows, err := tx.Query(statement, arguments...)
-	return Row{rows, err}
-}
-
-// A Row is the result of [Tx.QueryRow].
-type Row struct {
-	rows *sql.Rows
-	err  error
-}
-
-// Scan is like [sql.Row.Scan]. Its sql.ErrNoRows does not count as a failed statement.
-func (r Row) Scan(destinations ...any) error {
-	if r.err != nil {
-		return r.err
-	}
-	defer r.rows.Close()
-	if !r.rows.Next() {
-		return cmp.Or(r.rows.Err(), sql.ErrNoRows)
-	}
-	return r.rows.Scan(destinations...)
-}
-
-var errOpenRows = derrno.WithKind(
-	errors.New("derrno: close the rows of a query before the next statement"), derrno.KindMisuse)
-
-// hasFailed ends the previous statement, and reports whether any has failed.
-func (tx *Tx) hasFailed() bool {
-	if tx.rows != nil {
-		_, closed := tx.rows.Columns()
-		if closed == nil {
-			tx.err = errOpenRows
-		}
-	}
-	tx.closeRows()
-	return tx.err != nil
-}
-
-func (tx *Tx) closeRows() {
-	if tx.rows != nil {
-		closeErr := tx.rows.Close()
-		tx.err = cmp.Or(tx.err, tx.rows.Err(), closeErr)
-	}
-	if tx.endQuery != nil {
-		tx.endQuery()
-	}
-	tx.rows, tx.endQuery = nil, nil
 }

@@ -61,6 +61,8 @@ func TestATransactionIsNeverAppliedInPart(t *testing.T) {
 	Must(client.Exec("CREATE TABLE log (id INTEGER PRIMARY KEY); INSERT INTO log VALUES (1)"))
 	ctx, db := context.Background(), dqlite.DB{Client: client, StatementTimeout: time.Minute}
 	rows := func() int { return number(client, "SELECT count(*) FROM log") }
+	cancelled, cancel := context.WithCancel(ctx)
+	cancel()
 	for name, rest := range map[string]func(*dqlite.Tx) error{
 		"own error": func(*dqlite.Tx) error { return errors.New("insufficient funds") },
 		"script":    func(tx *dqlite.Tx) error { return Err(tx.Exec(insert + "; NONSENSE")) },
@@ -68,6 +70,22 @@ func TestATransactionIsNeverAppliedInPart(t *testing.T) {
 		"ignored rollback": func(tx *dqlite.Tx) error {
 			tx.Exec("INSERT OR ROLLBACK INTO log VALUES (1)")
 			tx.Exec(insert)
+			return nil
+		},
+		"ignored row": func(tx *dqlite.Tx) error {
+			tx.QueryRowContext(ctx, "SELECT * FROM missing")
+			return nil
+		},
+		"ignored context": func(tx *dqlite.Tx) error {
+			tx.ExecContext(cancelled, insert)
+			return nil
+		},
+		"ignored prepared statement": func(tx *dqlite.Tx) error {
+			Must(tx.PrepareContext(ctx, "INSERT INTO log VALUES (?)")).Exec(1)
+			return nil
+		},
+		"ignored argument": func(tx *dqlite.Tx) error {
+			Must(tx.PrepareContext(ctx, "INSERT INTO log VALUES (?)")).Exec(struct{}{})
 			return nil
 		},
 		"open rows": func(tx *dqlite.Tx) error {
@@ -100,6 +118,39 @@ func TestATransactionIsNeverAppliedInPart(t *testing.T) {
 	Equal(t, rows(), 3)
 	commits := func(tx *dqlite.Tx) error { return Err(tx.Exec(insert + "; COMMIT")) }
 	Equal(t, derrno.InDoubt(db.Transact(ctx, commits)), true)
+}
+
+// dbtx is the interface that sqlc generates.
+type dbtx interface {
+	ExecContext(context.Context, string, ...any) (sql.Result, error)
+	PrepareContext(context.Context, string) (*sql.Stmt, error)
+	QueryContext(context.Context, string, ...any) (*sql.Rows, error)
+	QueryRowContext(context.Context, string, ...any) *sql.Row
+}
+
+func TestCodeForDatabaseSQLCanUseATransaction(t *testing.T) {
+	proxy, client := connect(t, "helpers")
+	Must(client.Exec("CREATE TABLE log (n INTEGER)"))
+	ctx, db := context.Background(), dqlite.DB{Client: client, StatementTimeout: time.Minute}
+	var insert *sql.Stmt
+	helper := func(tx dbtx) error {
+		Must(tx.ExecContext(ctx, "INSERT INTO log VALUES (?)", 1))
+		insert = Must(tx.PrepareContext(ctx, "INSERT INTO log VALUES (? + 0)"))
+		if _, err := insert.Exec(2); err != nil {
+			return err
+		}
+		sum := 0
+		OK(tx.QueryRowContext(ctx, "SELECT sum(n) FROM log").Scan(&sum))
+		Equal(t, sum, 3)
+		rows := Must(tx.QueryContext(ctx, "SELECT n FROM log"))
+		Equal(t, Must(rows.ColumnTypes())[0].DatabaseTypeName(), "INTEGER")
+		return rows.Close()
+	}
+	proxy.Lose("+ 0", "")
+	OK(db.Transact(ctx, func(tx *dqlite.Tx) error { return helper(tx) }))
+	Equal(t, proxy.Lost(), 1)
+	Equal(t, Err(insert.Exec(4)), sql.ErrTxDone)
+	Equal(t, number(client, "SELECT sum(n) FROM log"), 3)
 }
 
 func TestTheBodyIsRepeatedOnlyIfAStatementFailed(t *testing.T) {
