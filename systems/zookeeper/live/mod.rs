@@ -146,8 +146,8 @@ fn the_kazoo_wrapper_reports_what_the_server_stored() {
     run(script("zookeeper/wrapper.py").arg(&port));
 }
 
-/// Runs the counter example of the Python guide. Set `DERRNO_GENERATE=write` to update the output
-/// shown in the guide.
+/// Runs the counter example of the README and the Python guide. Set `DERRNO_GENERATE=write` to
+/// update the output that they show.
 #[test]
 fn the_counter_example_matches_the_python_guide() {
     let (_server, port) = server("counter", "");
@@ -156,16 +156,17 @@ fn the_counter_example_matches_the_python_guide() {
             .arg(root("examples/counter.py"))
             .arg(format!("127.0.0.1:{port}")),
     );
-    block::check("docs/PYTHON.md", "counter", &output, |shown, now| {
-        shown == now
-    });
+    for page in ["README.md", "docs/PYTHON.md"] {
+        block::check(page, "counter", &output, |shown, now| shown == now);
+    }
 }
 
 #[test]
-fn the_c_calls_reject_bad_input_and_recognize_their_own_node() {
+fn the_c_calls_respect_chroots_locks_and_limits() {
     let flags = ["-DTHREADED", "-lzookeeper_mt"];
     let [library, _only_compiled] = programs("zookeeper/calls.c", "zookeeper --retry", &flags);
-    let (_server, port) = server("calls", "");
+    let guard = "enforce.auth.enabled=true\nenforce.auth.schemes=digest\n";
+    let (_server, port) = server("calls", guard);
     let (address, cases) = (format!("127.0.0.1:{port}"), root("tests/data/cases"));
     stdout(Command::new(library).arg(address).arg(cases));
 }
@@ -196,11 +197,12 @@ fn the_example_stops_on_permanent_errors() {
         number += 1;
         let app = format!("/app-{number}");
         let requests = format!(
-            "{app} one\n{app} two\n/none{app} one\nrelative one\n{app} two {app}\n{app} two /gone\n"
+            "lead {app}-leader a\nlead {app}-leader b\ncreate {app} 1\ncreate {app} 2\n\
+             create relative 1\nadd /none 1\nadd {app} 1\n"
         );
         to.write_all(requests.as_bytes())
             .expect("the example reads");
-        let ends = [(); 6].map(|()| line());
+        let ends = [(); 7].map(|()| line());
         output = ends
             .iter()
             .map(|line| line.replace(&app, "/app") + "\n")
