@@ -50,8 +50,8 @@ class KeyValue:
     hidden the answer, or if an outage outlasts the timeout. You can repeat it with the same
     arguments and `resume=error.resume`.
 
-    A key that is removed without a marker during a call, as by a purge of the stream, looks as if
-    it had never been created.
+    A key that is removed without a marker during or just before a call, as by a purge of the
+    stream, looks as if it had never been created.
     """
 
     def __init__(
