@@ -1,8 +1,14 @@
 // Package derrnozk makes exactly-once writes to ZooKeeper, with go-zookeeper.
 //
+// Each write is a transaction that also creates a small node, its receipt. After a lost response, the
+// receipt shows whether the write was applied. The call deletes it in the background.
+//
 // A call is done if its error is nil. Otherwise it is in doubt if [derrno.InDoubt] says so, and else
 // it was not applied. The error wraps the client's, and a [derrno.RequestError] unless the input was
-// invalid. go-zookeeper takes no context, so a context stops the retries, but not an attempt.
+// invalid. A call returns when its context ends, and is in doubt if it was waiting for a response; see
+// [ZooKeeper.Settle]. Nothing is sent while the client reconnects, and a call on a closed client fails
+// at once. A call continues in a new session if the old one expires, so use [ZooKeeper.WithLock] for
+// writes that rely on a lock.
 package derrnozk
 
 import (
@@ -11,6 +17,7 @@ import (
 	"context"
 	"path"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -24,28 +31,96 @@ import (
 
 // ZooKeeper makes exactly-once writes. It is safe for concurrent use.
 type ZooKeeper struct {
-	// Client is required.
+	// Client is required. Use it for reads, watches and locks.
 	Client *zk.Conn
+	// Receipts is required. It is the absolute path of a directory for nothing but receipts, which
+	// clients can share. It is created, with its parents, when it is first needed.
+	Receipts string
+	// ACL is that of the directories that are created for Receipts. If it is nil, anyone may do
+	// anything with them.
+	ACL []zk.ACL
 	// Timeout is the time after which a call starts no retry. Zero means 30 seconds.
 	Timeout time.Duration
-	// Facts must be true of every call.
-	Facts derrno.Facts
-	// ACL is that of new nodes. If it is nil, anyone may do anything with them.
-	ACL []zk.ACL
 	// MaxRequestSize is the server's jute.maxbuffer, in bytes. Zero means its default, 0xfffff. A call
-	// fails at once if its request, including paths and ACL, exceeds this or the client's buffer of
-	// 1.5 MiB. The server would otherwise close the connection, without saying why.
+	// fails at once if its request, including paths, ACLs and the receipt, exceeds this. The server
+	// would otherwise close the connection, without saying why.
 	MaxRequestSize int
 	// OnRetry is optional; see [derrno.Request].
 	OnRetry func(attempts int, err error)
 
-	isResumed bool
+	locks []any // a check of each lock's node
 }
 
-// Resumed returns a copy of z for repeating a call that ended in doubt, with the same arguments.
-func (z ZooKeeper) Resumed() ZooKeeper {
-	z.isResumed = true
-	return z
+const anyVersion = -1
+
+// WithLock returns a copy of z whose writes are applied only while the lock is held. It fails with
+// zk.ErrNotLocked if the lock has not been acquired.
+//
+// The server checks the lock's node in the same transaction as each write. Once the lock has been
+// released or lost, a write fails with zk.ErrNoNode, even if the lock is acquired again.
+func (z ZooKeeper) WithLock(lock *zk.Lock) (ZooKeeper, error) {
+	node := unexported[string](lock, "lockPath")
+	if node == "" { // the result has no client, so that nothing is written if the error is ignored
+		return ZooKeeper{}, derrno.WithKind(zk.ErrNotLocked, derrno.KindMisuse)
+	}
+	z.locks = append(slices.Clip(z.locks), &zk.CheckVersionRequest{Path: node, Version: anyVersion})
+	return z, nil
+}
+
+// Create is like [zk.Conn.Create]. The path of a sequential node is "" if the response was lost. If
+// the session ends during the call, an ephemeral node is created in the next one.
+func (z ZooKeeper) Create(ctx context.Context, path string, data []byte, flags int32,
+	acl []zk.ACL) (string, error) {
+	results, err := z.Multi(ctx, &zk.CreateRequest{Path: path, Data: data, Acl: acl, Flags: flags})
+	switch {
+	case err != nil || results == nil && flags&zk.FlagSequence != 0:
+		return "", err
+	case results == nil:
+		return path, nil
+	}
+	return results[0].String, nil
+}
+
+// Set is like [zk.Conn.Set]. The stat is nil if the response was lost.
+func (z ZooKeeper) Set(ctx context.Context, path string, data []byte, version int32) (*zk.Stat, error) {
+	results, err := z.Multi(ctx, &zk.SetDataRequest{Path: path, Data: data, Version: version})
+	if err != nil || results == nil {
+		return nil, err
+	}
+	return results[0].Stat, nil
+}
+
+// Delete is like [zk.Conn.Delete]. Of several clients that delete one node, only one succeeds.
+func (z ZooKeeper) Delete(ctx context.Context, path string, version int32) error {
+	_, err := z.Multi(ctx, &zk.DeleteRequest{Path: path, Version: version})
+	return err
+}
+
+// Multi is like [zk.Conn.Multi], and applies the operations exactly once. The results are nil if the
+// response was lost. If an operation fails, the call returns its error, and the results show which
+// one it was. It fails at once for an invalid path, flag or operation, and for too much data.
+//
+// If the transaction creates an ephemeral node among other changes, and both its response and its
+// session are lost, the call ends in doubt: only the other changes remain.
+func (z ZooKeeper) Multi(ctx context.Context, operations ...any) ([]zk.MultiResponse, error) {
+	if err := z.validate(false); err != nil {
+		return nil, err
+	}
+	w := write{ZooKeeper: z}
+	size := headerSize + multiHeaderSize
+	for _, operation := range slices.Concat([]any{receiptFor(z.newReceipt(), false)}, z.locks, operations) {
+		operation, operationSize, err := checked(operation)
+		if err != nil {
+			return nil, err
+		}
+		w.operations, size = append(w.operations, operation), size+multiHeaderSize+operationSize
+	}
+	if limit := cmp.Or(z.MaxRequestSize, defaultMaxRequestSize); size > limit {
+		return nil, call.Invalid(false, derrno.KindTooLarge,
+			"the request has %d bytes, but the limit is %d; see MaxRequestSize", size, limit)
+	}
+	w.operations = w.operations[1:] // each attempt has its own receipt
+	return w.run(ctx)
 }
 
 // The sizes of the parts of a request, in bytes.
@@ -55,121 +130,67 @@ const (
 	multiHeaderSize = 2*intSize + 1
 
 	defaultMaxRequestSize = 0xfffff
-	clientBufferSize      = 1536*1024 - intSize
 )
 
-var openACL = zk.WorldACL(zk.PermAll)
-
-// CreateOnce creates a persistent node once, and returns its path. The parent must exist. A node
-// that already has this data counts as created, so the path or the data must identify the request.
-// If a rival has created the node, the call fails with zk.ErrNodeExists, even after a lost reply.
-//
-// It fails at once for an invalid path or too much data. A call in doubt finds out what happened by
-// reading the node, so these limits apply:
-//
-//   - If the node is deleted before a resend, the call creates it again, or fails if a rival does.
-//   - If the node's data has been changed, the call stays in doubt.
-func (z ZooKeeper) CreateOnce(ctx context.Context, path string, data []byte) (string, error) {
-	acl := z.ACL
-	if acl == nil {
-		acl = openACL
-	}
-	size := headerSize + len(path) + len(data) + 4*intSize
-	for _, entry := range acl {
-		size += len(entry.Scheme) + len(entry.ID) + 3*intSize
-	}
-	err := z.validate(path, size)
-	if err != nil {
-		return "", err
-	}
-	send := func(context.Context) (string, error) { return z.Client.Create(path, data, 0, acl) }
-	verify := func(context.Context) (string, derrno.Verification, error) {
-		_, err := z.Client.Sync(path) // this server may be behind the leader
-		if err != nil {
-			return "", derrno.NotFound, err
+// checked validates an operation, and returns a copy and its size. The client can still have a
+// request in its queue after the context has ended, when the caller may reuse its memory.
+func checked(operation any) (_ any, size int, err error) {
+	var node, suffix string
+	switch o := operation.(type) {
+	case *zk.CreateRequest:
+		if o.Flags < 0 || o.Flags > zk.FlagContainer { // the others require a TTL
+			return nil, 0, call.Invalid(false, derrno.KindInvalidArgument, "%w: %d", zk.ErrInvalidFlags, o.Flags)
+		} else if o.Flags&zk.FlagSequence != 0 {
+			suffix = "0"
 		}
-		stored, stat, err := z.Client.Get(path)
-		switch {
-		case err != nil:
-			return "", derrno.NotFound, err
-		case stat.EphemeralOwner == 0 && bytes.Equal(stored, data):
-			return path, derrno.Found, nil
-		case stat.EphemeralOwner != 0 || stat.Version == 0:
-			return "", derrno.RuledOut, nil
+		operation = &zk.CreateRequest{
+			Path: o.Path, Data: bytes.Clone(o.Data), Acl: slices.Clone(o.Acl), Flags: o.Flags,
 		}
-		return "", derrno.NotFound, nil // a change hides who created the node
-	}
-	r := z.request(derrno.OpUnique)
-	r.DedupWindow = derrno.Forever
-	return derrno.DoValue(ctx, r, send, verify)
-}
-
-// SetLocked sets a node's data only while the lock is held, and returns the node's new stat. The
-// server checks the lock in the same transaction, so a former holder cannot overwrite its successor.
-// The error matches zk.ErrNoNode if the lock was lost or the node does not exist.
-//
-// It fails at once for an invalid path, too much data, or a lock that has not been acquired. These
-// limits apply:
-//
-//   - After a lost reply, the data may be set twice, which also increases the node's version twice.
-//   - If the lock is lost together with a reply, the call stays in doubt.
-//   - Do not set one node from several goroutines, and do not unlock during a call.
-func (z ZooKeeper) SetLocked(ctx context.Context, lock *zk.Lock, path string,
-	data []byte) (*zk.Stat, error) {
-	held := lockNode(lock)
-	if held == "" {
-		return nil, call.Invalid(z.isResumed, derrno.KindMisuse, "the lock has not been acquired")
-	}
-	err := z.validate(path, headerSize+3*multiHeaderSize+len(held)+len(path)+len(data)+5*intSize)
-	if err != nil {
-		return nil, err
-	}
-	return derrno.DoValue(ctx, z.request(derrno.OpIdempotent), func(context.Context) (*zk.Stat, error) {
-		results, err := z.Client.Multi(&zk.CheckVersionRequest{Path: held, Version: -1},
-			&zk.SetDataRequest{Path: path, Data: data, Version: -1})
-		if err != nil {
-			return nil, err
+		node, size = o.Path, len(o.Data)+2*intSize
+		for _, entry := range o.Acl {
+			size += len(entry.Scheme) + len(entry.ID) + 3*intSize
 		}
-		return results[1].Stat, nil
-	}, nil)
+	case *zk.SetDataRequest:
+		operation = &zk.SetDataRequest{Path: o.Path, Data: bytes.Clone(o.Data), Version: o.Version}
+		node, size = o.Path, len(o.Data)+intSize
+	case *zk.DeleteRequest:
+		node, operation = o.Path, &zk.DeleteRequest{Path: o.Path, Version: o.Version}
+	case *zk.CheckVersionRequest:
+		node, operation = o.Path, &zk.CheckVersionRequest{Path: o.Path, Version: o.Version}
+	default:
+		return nil, 0, call.Invalid(false, derrno.KindInvalidArgument, "%T is not an operation", o)
+	}
+	if !isValid(node + suffix) {
+		err = call.Invalid(false, derrno.KindInvalidArgument, "%w: %q", zk.ErrInvalidPath, node)
+	}
+	return operation, size + len(node) + 2*intSize, err // each ends with a version or with flags
 }
 
-// lockNode returns the path of the node that holds the lock, or "". A zk.Lock has no method for it.
-func lockNode(lock *zk.Lock) string {
-	if lock == nil {
-		return ""
-	}
-	field := reflect.ValueOf(lock).Elem().FieldByName("lockPath")
-	if field.Kind() != reflect.String {
-		return ""
-	}
-	return field.String()
-}
-
-func (z ZooKeeper) request(op derrno.Operation) derrno.Request {
-	return derrno.Request{
-		Operation: op | derrno.OpNewSession, Facts: z.Facts | derrno.FactSingleStep,
-		Timeout: cmp.Or(z.Timeout, call.DefaultTimeout), Resumed: z.isResumed, OnRetry: z.OnRetry,
-	}
-}
-
-func (z ZooKeeper) validate(node string, size int) error {
-	limit := min(cmp.Or(z.MaxRequestSize, defaultMaxRequestSize), clientBufferSize)
-	isClean := strings.HasPrefix(node, "/") && node != "/" && path.Clean(node) == node
-	switch {
-	case z.Client == nil:
-		return call.Invalid(z.isResumed, derrno.KindInvalidArgument, "Client is required")
-	case !isClean || strings.ContainsFunc(node, isForbidden):
-		return call.Invalid(z.isResumed, derrno.KindInvalidArgument,
-			"%q is not an absolute path of valid node names", node)
-	case size > limit:
-		return call.Invalid(z.isResumed, derrno.KindTooLarge,
-			"the request has %d bytes, but the limit is %d; see MaxRequestSize", size, limit)
+func (z ZooKeeper) validate(isResumed bool) error {
+	if z.Client == nil || z.Timeout < 0 {
+		return call.Invalid(isResumed, derrno.KindInvalidArgument,
+			"Client is required, and Timeout must not be negative")
+	} else if !isValid(z.Receipts) || z.Receipts == "/" {
+		return call.Invalid(isResumed, derrno.KindInvalidArgument,
+			"Receipts must be the absolute path of a directory, not %q", z.Receipts)
 	}
 	return nil
 }
 
-// isForbidden reports whether the server rejects a path that has this character.
-func isForbidden(c rune) bool {
-	return unicode.IsControl(c) || 0xd800 <= c && c <= 0xf8ff || c >= 0xfff0
+// isValid reports whether the server accepts a path.
+func isValid(node string) bool {
+	return path.IsAbs(node) && path.Clean(node) == node && !strings.ContainsFunc(node, func(c rune) bool {
+		return unicode.IsControl(c) || 0xd800 <= c && c <= 0xf8ff || c >= 0xfff0
+	})
+}
+
+// unexported returns a field for which go-zookeeper has no method, or zero if it does not exist.
+func unexported[T, Owner any](owner *Owner, name string) (value T) {
+	if owner != nil {
+		field := reflect.ValueOf(owner).Elem().FieldByName(name)
+		if field.IsValid() && field.Type() == reflect.TypeFor[T]() {
+			value = *(*T)(field.Addr().UnsafePointer())
+		}
+	}
+	return value
 }

@@ -12,7 +12,6 @@ import (
 
 	derrno "example.com/derrno/bindings/go"
 	"example.com/derrno/bindings/go/internal/call"
-	"example.com/derrno/bindings/go/internal/stop"
 )
 
 const defaultStatementTimeout = 5 * time.Second
@@ -84,7 +83,7 @@ func (db DB) attempt(ctx context.Context, op derrno.Operation, body func(*Tx) er
 	defer cancel()
 	conn, err := db.Client.Conn(connecting)
 	if err != nil {
-		return derrno.WithFacts(err, derrno.FactNotSent)
+		return call.Unsent(err)
 	}
 	defer conn.Close()
 	err = call.Invalid(false, derrno.KindInvalidArgument, "Client must use the driver of go-dqlite")
@@ -112,9 +111,7 @@ func transact(g *guard, op derrno.Operation, body func(*Tx) error) (hasEnded boo
 		// What the body makes of a failed statement must not hide why it failed.
 		err = derrno.WithFacts(withCause(err, failure), derrno.FactBeforeCommit)
 		if failure == nil { // the body's own error can look like a lost connection, as io.EOF does
-			err = &stop.Error{
-				Reason: string(derrno.StopNotRetryable), Description: "no statement failed", Cause: err,
-			}
+			err = call.Stop(derrno.StopNotRetryable, "no statement failed", err)
 		}
 		return g.control("ROLLBACK") == nil, err
 	}

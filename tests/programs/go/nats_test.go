@@ -8,6 +8,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -130,8 +131,6 @@ func TestOtherNATSErrors(t *testing.T) {
 	Equal(t, derrno.FromError(&nats.ErrConsumerSequenceMismatch{}).Kind(), derrno.KindOutOfSequence)
 }
 
-const ack = `"seq":`
-
 func outcome(err error) (e *derrno.RequestError) {
 	if !errors.As(err, &e) {
 		panic(fmt.Sprint("not the error of a request: ", err))
@@ -139,169 +138,239 @@ func outcome(err error) (e *derrno.RequestError) {
 	return e
 }
 
-func TestPublishResendsAfterALostReply(t *testing.T) {
-	t.Parallel()
-	proxy, nc, client := connect(t)
-	ctx := t.Context()
-	stream := Must(client.CreateStream(ctx, jetstream.StreamConfig{Name: "orders", MaxMsgSize: 100}))
-	retries := 0
-	js := derrnonats.JetStream{Client: client, Timeout: long, OnRetry: func(attempts int, err error) {
-		retries++
-		Equal(t, attempts == retries && err != nil, true)
-	}}
-	sent := nc.Stats().OutMsgs
-	Equal(t, Must(js.Publish(ctx, "orders", nil)).Sequence, 1)
-	Equal(t, Must(js.Publish(ctx, "orders", nil)).Sequence, 2)
-	Equal(t, nc.Stats().OutMsgs-sent, 2) // a healthy publish does not read the window
-	err := Err(js.Publish(ctx, "orders", make([]byte, 100)))
+func failsWith(t *testing.T, err, want error) {
+	t.Helper()
+	if !errors.Is(err, want) || derrno.InDoubt(err) {
+		t.Errorf("got %v, want a failure with %v", err, want)
+	}
+}
+
+func login(t *testing.T, user string) *nats.Conn {
+	nc := Must(nats.Connect(user+":"+user+"@"+os.Getenv("NATS_URL"), nats.Timeout(long)))
+	t.Cleanup(nc.Close)
+	return nc
+}
+
+func patient(t *testing.T) jetstream.JetStream {
+	return Must(jetstream.New(login(t, "app"), jetstream.WithDefaultTimeout(long)))
+}
+
+func TestPublishTakesTheClientsMessageAndOptions(t *testing.T) {
+	ctx, client := t.Context(), patient(t)
+	stream := Must(client.CreateStream(ctx, jetstream.StreamConfig{Name: "orders"}))
+	js, sent := derrnonats.JetStream{Client: client}, client.Conn().Stats().OutMsgs
+	message := &nats.Msg{Subject: "orders", Header: nats.Header{"Trace": {"a", "b"}}}
+	Equal(t, Must(js.PublishMsg(ctx, message, jetstream.WithExpectStream("orders"))).Sequence, 1)
+	Equal(t, Must(js.PublishMsg(ctx, message)).Sequence, 2)
+	Equal(t, len(message.Header), 1)
+	Equal(t, client.Conn().Stats().OutMsgs-sent, 2) // a healthy publish does not read the window
+	Equal(t, strings.Join(Must(stream.GetMsg(ctx, 1)).Header["Trace"], ""), "ab")
+
+	err := Err(js.PublishMsg(ctx, message, jetstream.WithExpectLastSequence(1)))
 	Equal(t, outcome(err).MissingFacts, derrno.FactUnreplicated)
 	js.Facts = derrno.FactUnreplicated
-	Expect(t, Err(js.Publish(ctx, "orders", make([]byte, 100))), "too_large", 0)
+	Expect(t, Err(js.PublishMsg(ctx, message, jetstream.WithExpectLastSequence(1))), "conflict", 0)
 
-	proxy.Lose("lost", ack)
-	Equal(t, Must(js.Publish(ctx, "orders", []byte("lost"))).Sequence, 3)
-	Equal(t, retries > 0 && Must(stream.Info(ctx)).State.Msgs == 3, true)
+	one, other := jetstream.WithMsgID("one"), jetstream.WithMsgID("other")
+	message.Header.Set(jetstream.MsgIDHeader, "one")
+	Equal(t, Must(js.PublishMsg(ctx, message)).Duplicate, false)
+	Equal(t, Must(js.PublishMsg(ctx, message, one)).Duplicate, true)
+	Expect(t, Err(js.PublishMsg(ctx, message, other)), "invalid_argument", 0)
+	Expect(t, Err(js.Publish(ctx, "orders", nil, one, other)), "invalid_argument", 0)
+	Expect(t, Err(js.Publish(ctx, "orders", nil, jetstream.WithRetryWait(0))), "invalid_argument", 0)
+	resumed := js.Resumed(derrnonats.Resume{ID: "other", FirstSent: time.Now()})
+	Expect(t, Err(resumed.PublishMsg(ctx, message)), "invalid_argument", derrno.DoubtEarlierCopy)
+	Equal(t, Must(stream.Info(ctx)).State.Msgs, 3)
+
+	for _, firstSent := range []time.Time{{}, time.Now().Add(time.Hour).UTC()} {
+		resume := derrnonats.Resume{ID: "old", FirstSent: firstSent}
+		var saved derrnonats.Resume
+		OK(json.Unmarshal(Must(json.Marshal(resume)), &saved))
+		err := Err(js.Resumed(saved).Publish(ctx, "orders", nil))
+		again, _ := derrnonats.ResumeFrom(err)
+		Equal(t, again, resume)
+		Equal(t, outcome(err).StopReason, derrno.StopDedupWindow)
+		Equal(t, outcome(err).Attempts, 0)
+	}
 }
 
-func TestPublishSendsNothingAfterHalfOfTheWindow(t *testing.T) {
-	t.Parallel()
-	proxy, _, client := connect(t)
-	ctx := t.Context()
-	const window = time.Second // shorter than one attempt's timeout
-	stream := Must(client.CreateStream(ctx, jetstream.StreamConfig{Name: "brief", Duplicates: window}))
-	js := derrnonats.JetStream{Client: client, Timeout: long}
-	proxy.Lose("order-1", ack)
-	err := Err(js.Publish(ctx, "brief", nil, derrnonats.WithID("order-1")))
-	Equal(t, outcome(err).StopReason, derrno.StopDedupWindow)
-	Equal(t, outcome(err).Attempts, 1)
-	resume, _ := derrnonats.ResumeFrom(err)
-	var saved derrnonats.Resume
-	OK(json.Unmarshal(Must(json.Marshal(resume)), &saved))
-	Equal(t, saved.ID, "order-1")
+// forgetful is a client whose first messages all time out together.
+type forgetful struct {
+	jetstream.JetStream
+	toLose  atomic.Int32
+	arrived sync.WaitGroup
+	lookups atomic.Int32
+}
 
-	stated := derrnonats.JetStream{Client: client, DedupWindow: window}
-	for _, firstSent := range []time.Time{saved.FirstSent, {}, time.Now().Add(time.Hour)} {
-		for _, js := range []derrnonats.JetStream{js, stated} {
-			resume := derrnonats.Resume{ID: saved.ID, FirstSent: firstSent}
-			err = Err(js.Publish(ctx, "brief", nil, derrnonats.WithResume(resume)))
-			again, _ := derrnonats.ResumeFrom(err)
-			Equal(t, again, resume)
-			Equal(t, outcome(err).Attempts, 0)
+func (f *forgetful) PublishMsg(ctx context.Context, message *nats.Msg,
+	options ...jetstream.PublishOpt) (*jetstream.PubAck, error) {
+	ack, err := f.JetStream.PublishMsg(ctx, message, options...)
+	if f.toLose.Add(-1) < 0 {
+		return ack, err
+	}
+	f.arrived.Done()
+	f.arrived.Wait()
+	return nil, nats.ErrTimeout
+}
+
+func (f *forgetful) StreamNameBySubject(ctx context.Context, subject string) (string, error) {
+	f.lookups.Add(1)
+	return f.JetStream.StreamNameBySubject(ctx, subject)
+}
+
+func TestConcurrentCallsShareALookup(t *testing.T) {
+	const calls = 50
+	ctx, client := t.Context(), &forgetful{JetStream: patient(t)}
+	one := Must(client.CreateStream(ctx, jetstream.StreamConfig{Name: "one", Subjects: []string{"one.>"}}))
+	two := Must(client.CreateStream(ctx, jetstream.StreamConfig{Name: "two", Subjects: []string{"two.*.x"}}))
+	for round := range int32(2) { // a later call must not use an earlier result
+		client.toLose.Store(2 * calls)
+		client.arrived.Add(2 * calls)
+		var group sync.WaitGroup
+		for i := range calls {
+			for _, subject := range []string{fmt.Sprint("one.a.", i), fmt.Sprint("two.", i, ".x")} {
+				group.Go(func() { Must(derrnonats.JetStream{Client: client}.Publish(ctx, subject, nil)) })
+			}
+		}
+		group.Wait()
+		Equal(t, client.lookups.Load(), 2*(round+1))
+	}
+	Equal(t, Must(one.Info(ctx)).State.Msgs+Must(two.Info(ctx)).State.Msgs, 4*calls)
+}
+
+func TestPublishWithoutAWindow(t *testing.T) {
+	ctx, admin, writer := t.Context(), patient(t), login(t, "writer")
+	stream := Must(admin.CreateStream(ctx, jetstream.StreamConfig{Name: "events"}))
+	resume := derrnonats.Resume{ID: "event-1", FirstSent: time.Now()}
+	js := derrnonats.JetStream{Client: Must(jetstream.New(writer, jetstream.WithDefaultTimeout(long)))}
+	Must(js.Publish(ctx, "events", nil, jetstream.WithMsgID(resume.ID)))
+	hasty := Must(jetstream.New(writer, jetstream.WithDefaultTimeout(short)))
+	for subject, js := range map[string]derrnonats.JetStream{
+		"events": {Client: hasty, Timeout: short}, // the lookup is not permitted
+		"mapped": {Client: admin},                 // no stream has the subject
+	} {
+		err := Err(js.Resumed(resume).Publish(ctx, subject, nil))
+		Equal(t, derrno.InDoubt(err) && strings.Contains(err.Error(), "DedupWindow"), true)
+		Equal(t, outcome(err).StopReason, derrno.StopDedupWindow)
+	}
+	js.DedupWindow = 2 * long
+	Equal(t, Must(js.Resumed(resume).Publish(ctx, "events", nil)).Duplicate, true)
+	Equal(t, Must(stream.Info(ctx)).State.Msgs, 1)
+}
+
+func bucket(t *testing.T, client jetstream.JetStream, config jetstream.KeyValueConfig) derrnonats.KeyValue {
+	Must(client.CreateKeyValue(t.Context(), config))
+	return Must(derrnonats.JetStream{Client: client}.KeyValue(t.Context(), config.Bucket))
+}
+
+func TestABucketHasTheClientsErrorsAndOptions(t *testing.T) {
+	ctx, client := t.Context(), patient(t)
+	failsWith(t, Err(derrnonats.JetStream{Client: client}.KeyValue(ctx, "missing")), jetstream.ErrBucketNotFound)
+	kv := bucket(t, client, jetstream.KeyValueConfig{Bucket: "owners", LimitMarkerTTL: time.Hour})
+	Equal(t, Must(kv.Create(ctx, "job", nil, jetstream.KeyTTL(time.Hour))), 1)
+	stored := Must(Must(client.Stream(ctx, "KV_owners")).GetMsg(ctx, 1))
+	Equal(t, stored.Header.Get(jetstream.MsgTTLHeader), time.Hour.String())
+	failsWith(t, Err(kv.Create(ctx, "job", nil)), jetstream.ErrKeyExists)
+	failsWith(t, Err(kv.Create(ctx, "a b", nil)), jetstream.ErrInvalidKey)
+	Equal(t, Must(kv.Update(ctx, "job", nil, 1)), 2)
+	failsWith(t, Err(kv.Update(ctx, "job", nil, 1)), jetstream.ErrKeyRevisionMismatch)
+	failsWith(t, kv.Delete(ctx, "job", 1), jetstream.ErrKeyRevisionMismatch)
+	Expect(t, kv.Delete(ctx, "job", 0), "invalid_argument", 0)
+	OK(kv.Delete(ctx, "job", 2))
+	failsWith(t, Err(kv.Client.Get(ctx, "job")), jetstream.ErrKeyNotFound)
+
+	resumed := kv.Resumed(derrnonats.Resume{ID: "hidden", FirstSent: time.Now(), Revision: 1})
+	err := Err(resumed.Update(ctx, "job", nil, 1))
+	Equal(t, outcome(err).StopReason, derrno.StopConflict)
+	Equal(t, derrno.InDoubt(err), true)
+	Equal(t, errors.Is(err, jetstream.ErrKeyRevisionMismatch) || errors.Is(err, jetstream.ErrKeyExists), false)
+	Expect(t, Err(resumed.Update(ctx, "job", nil, 3)), "invalid_argument", derrno.DoubtEarlierCopy)
+
+	client.Conn().Close()
+	for _, err := range []error{Err(kv.Create(ctx, "job", nil)), Err(kv.JetStream.Publish(ctx, "job", nil))} {
+		failsWith(t, err, nats.ErrConnectionClosed)
+		Equal(t, outcome(err).Attempts == 1 && !errors.Is(err, context.Canceled), true)
+	}
+}
+
+// recording is a client that remembers the subject of its last message.
+type recording struct {
+	jetstream.JetStream
+	subject string
+}
+
+func (r *recording) PublishMsg(ctx context.Context, message *nats.Msg,
+	options ...jetstream.PublishOpt) (*jetstream.PubAck, error) {
+	r.subject = message.Subject
+	return r.JetStream.PublishMsg(ctx, message, options...)
+}
+
+func TestABucketUsesTheClientsSubjectsAndPermissions(t *testing.T) {
+	ctx, admin, limited := t.Context(), patient(t), login(t, "limited")
+	origin, timeout := bucket(t, admin, jetstream.KeyValueConfig{Bucket: "far"}), jetstream.WithDefaultTimeout(long)
+	for name, domain := range map[string]string{"mirror": "", "external": "hub"} {
+		source := &jetstream.StreamSource{Name: "far", Domain: domain}
+		Must(admin.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: name, Mirror: source}))
+	}
+	for i, c := range []struct {
+		client         jetstream.JetStream
+		bucket, prefix string
+	}{
+		{Must(jetstream.New(limited, timeout)), "far", ""},
+		{Must(jetstream.NewWithDomain(limited, "hub", timeout)), "far", "$JS.hub.API."},
+		{Must(jetstream.NewWithAPIPrefix(limited, "$JS.hub.API", timeout)), "far", "$JS.hub.API."},
+		{admin, "mirror", ""},
+		{admin, "external", "$JS.hub.API."},
+	} {
+		client, key := &recording{JetStream: c.client}, fmt.Sprint(i)
+		kv := Must(derrnonats.JetStream{Client: client}.KeyValue(ctx, c.bucket))
+		created := Must(kv.Create(ctx, key, nil))
+		updated := Must(kv.Update(ctx, key, nil, created))
+		failsWith(t, kv.Delete(ctx, key, created), jetstream.ErrKeyRevisionMismatch)
+		Equal(t, Must(origin.Client.Get(ctx, key)).Revision(), updated)
+		Equal(t, client.subject, c.prefix+"$KV.far."+key)
+	}
+}
+
+// interrupted repeats a call until its deadline passes after it has sent its write.
+func interrupted(t *testing.T, call func(context.Context) error) {
+	for patience := within(t, long); ; OK(patience.Err()) {
+		err := call(within(t, short))
+		Equal(t, errors.Is(err, context.DeadlineExceeded) && patience.Err() == nil, true)
+		if derrno.InDoubt(err) {
+			return
 		}
 	}
-	Equal(t, Must(stream.Info(ctx)).State.Msgs, 1)
 }
 
-func TestPublishWithOnlyThePermissionToPublish(t *testing.T) {
-	_, _, admin := connect(t)
-	ctx := t.Context()
-	stream := Must(admin.CreateStream(ctx, jetstream.StreamConfig{Name: "events"}))
-	nc := Must(nats.Connect("writer:writer@"+os.Getenv("NATS_URL"), nats.Timeout(long)))
-	defer nc.Close()
-	js := derrnonats.JetStream{Client: Must(jetstream.New(nc))}
-	resume := derrnonats.WithResume(derrnonats.Resume{ID: "event-1", FirstSent: time.Now()})
-	Must(js.Publish(ctx, "events", nil, derrnonats.WithID("event-1")))
-	Equal(t, derrno.InDoubt(Err(js.Publish(within(t, short), "events", nil, resume))), true)
-	js.DedupWindow = 2 * long
-	Equal(t, Must(js.Publish(ctx, "events", nil, resume)).Duplicate, true)
-	Equal(t, Must(stream.Info(ctx)).State.Msgs, 1)
-}
-
-func TestCreate(t *testing.T) {
-	t.Parallel()
-	proxy, _, client := connect(t)
-	ctx, mine := t.Context(), []byte("mine")
-	bucket := Must(client.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "owners"}))
-	js := derrnonats.JetStream{Client: client, Timeout: long}
-	kv := js.KeyValue(bucket)
-	Equal(t, Must(kv.Create(ctx, "job", mine)), 1)
-	Equal(t, Must(kv.Create(ctx, "job", mine)), 1)
-	for _, kv := range []derrnonats.KeyValue{kv, kv.Resumed()} {
-		err := Err(kv.Create(ctx, "job", []byte("rival")))
-		Equal(t, errors.Is(err, jetstream.ErrKeyExists) && !derrno.InDoubt(err), true)
-	}
-
-	OK(bucket.Delete(ctx, "job"))
-	Equal(t, derrno.InDoubt(Err(kv.Resumed().Create(ctx, "job", mine))), true)
-	Equal(t, Must(kv.Create(ctx, "job", mine)), 3)
-
-	// The key is created, and is updated while the reply is missing.
-	js.OnRetry = func(int, error) { Must(bucket.Update(ctx, "updated", []byte("other"), 4)) }
-	proxy.Lose("mine", ack)
-	Equal(t, derrno.InDoubt(Err(js.KeyValue(bucket).Create(ctx, "updated", mine))), true)
-	Equal(t, proxy.Lost(), 1)
-}
-
-// timingOut is a bucket whose first update runs a function instead, and then times out.
-type timingOut struct {
-	jetstream.KeyValue
-	instead func()
-}
-
-func (b *timingOut) Update(ctx context.Context, key string, data []byte, n uint64) (uint64, error) {
-	if b.instead == nil {
-		return b.KeyValue.Update(ctx, key, data, n)
-	}
-	b.instead()
-	b.instead = nil
-	return 0, nats.ErrTimeout
-}
-
-func TestCreateWithATTL(t *testing.T) {
-	t.Parallel()
-	_, nc, client := connect(t)
-	ctx, mine, theirs := within(t, long), []byte("mine"), []byte("theirs")
-	js := derrnonats.JetStream{Client: client, Timeout: long}
-	config := jetstream.KeyValueConfig{Bucket: "lasting", TTL: time.Hour}
-	bucket := Must(client.CreateKeyValue(ctx, config))
-	create := func(key string, instead func()) error {
-		return Err(js.KeyValue(&timingOut{bucket, instead}).Create(ctx, key, mine))
-	}
+func TestABucketReturnsAtTheDeadline(t *testing.T) {
+	proxy, nc, _ := connect(t)
+	client := Must(jetstream.New(nc, jetstream.WithDefaultTimeout(long)))
+	kv := bucket(t, client, jetstream.KeyValueConfig{Bucket: "silent"})
+	proxy.Mute()
 	sent := nc.Stats().OutMsgs
-	OK(create("healthy", nil))
-	Equal(t, nc.Stats().OutMsgs-sent, 2) // the TTL is not read
-	OK(create("resent", func() {}))
-	err := create("lost", func() { Must(bucket.Create(ctx, "lost", theirs)) })
-	Equal(t, errors.Is(err, jetstream.ErrKeyExists) && !derrno.InDoubt(err), true)
-
-	config = jetstream.KeyValueConfig{Bucket: "brief", TTL: 100 * time.Millisecond}
-	bucket = Must(client.CreateKeyValue(ctx, config))
-	js.Timeout = 800 * time.Millisecond
-	for _, key := range []string{"expired", "taken"} {
-		Equal(t, derrno.InDoubt(create(key, func() {
-			Must(bucket.Create(ctx, key, mine))
-			for !errors.Is(Err(bucket.Get(ctx, key)), jetstream.ErrKeyNotFound) {
-				OK(ctx.Err())
-			}
-			if key == "taken" {
-				Must(bucket.Create(ctx, key, theirs))
-			}
-		})), true)
-	}
-	js.Timeout = short
-	Equal(t, derrno.InDoubt(Err(js.KeyValue(bucket).Resumed().Create(ctx, "expired", mine))), true)
-	Equal(t, Must(client.Stream(ctx, "KV_brief")).CachedInfo().State.LastSeq, 3)
+	interrupted(t, func(ctx context.Context) error { return Err(kv.Update(ctx, "key", nil, 1)) })
+	Equal(t, nc.Stats().OutMsgs-sent <= 1, true) // it does not read the key afterward
 }
 
-func TestIncrementRecipe(t *testing.T) {
-	t.Parallel()
-	_, _, js := connect(t)
-	ctx := within(t, long)
-	kv := Must(js.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "counters"}))
-	Must(kv.PutString(ctx, "n", "{}"))
+func TestTheRecipesForBuckets(t *testing.T) {
+	ctx := t.Context()
+	kv := bucket(t, patient(t), jetstream.KeyValueConfig{Bucket: "stock", TTL: time.Hour})
+	failsWith(t, recipes.AddStock(ctx, kv, "tea", 1), jetstream.ErrKeyNotFound)
+	Must(kv.Create(ctx, "tea", []byte("0")))
 	var workers sync.WaitGroup
-	for worker := range 3 {
-		proxy, _, js := connect(t)
-		kv := Must(js.KeyValue(ctx, "counters"))
-		proxy.Lose("tokens", "\n{\"stream\"") // a rejection begins with "error" instead
-		workers.Go(func() {
-			for token := range 4 {
-				OK(recipes.Increment(ctx, kv, "n", fmt.Sprint(worker), fmt.Sprint(token)))
-			}
-			Equal(t, proxy.Lost(), 1)
-		})
+	for range 12 {
+		workers.Go(func() { OK(recipes.AddStock(ctx, kv, "tea", 1)) })
 	}
 	workers.Wait()
-	count, _, _ := strings.Cut(string(Must(kv.Get(ctx, "n")).Value()), ",")
-	Equal(t, count, `{"count":12`)
+	Equal(t, string(Must(kv.Client.Get(ctx, "tea")).Value()), "12")
+
+	terms := 0
+	failsWith(t, recipes.Lead(ctx, kv, time.Hour, func(context.Context) {
+		failsWith(t, recipes.Lead(ctx, kv, time.Hour, nil), jetstream.ErrKeyExists)
+		if terms++; terms == 3 {
+			OK(kv.Client.Delete(ctx, "leader"))
+		}
+	}), jetstream.ErrKeyRevisionMismatch)
+	Equal(t, terms, 3)
 }

@@ -18,6 +18,8 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
+var all = zk.WorldACL(zk.PermAll)
+
 func TestZooKeeper(t *testing.T) {
 	t.Parallel()
 	conn, _, err := zk.Connect([]string{os.Getenv("ZOOKEEPER")}, long)
@@ -28,7 +30,6 @@ func TestZooKeeper(t *testing.T) {
 		OK(derrno.Request{Operation: derrno.OpRead, Send: read}.Do(within(t, long)))
 		return found
 	}
-	all := zk.WorldACL(zk.PermAll)
 	Equal(t, exists("/a"), false)
 	Must(conn.Create("/a", nil, 0, all))
 	Must(conn.Create("/a/ephemeral", nil, zk.FlagEphemeral, all))
@@ -54,94 +55,162 @@ func TestZooKeeper(t *testing.T) {
 	Expect(t, down.Delete("/a", -1), "connection_lost", derrno.DoubtEarlierStep)
 }
 
-// locked connects, and acquires a lock.
-func locked(t *testing.T, path string) (derrnozk.ZooKeeper, *zk.Lock) {
-	conn, _, err := zk.Connect([]string{os.Getenv("ZOOKEEPER")}, long)
+// session connects, and waits for the session.
+func session(t *testing.T, address string) derrnozk.ZooKeeper {
+	conn, _, err := zk.Connect([]string{address}, long)
 	OK(err)
 	t.Cleanup(conn.Close)
-	z, lock := derrnozk.ZooKeeper{Client: conn, Timeout: long}, zk.NewLock(conn, path, zk.WorldACL(zk.PermAll))
-	Must(z.CreateOnce(t.Context(), path, nil))
-	OK(lock.Lock())
-	return z, lock
+	z := derrnozk.ZooKeeper{Client: conn, Receipts: "/receipts", Timeout: long}
+	Must(z.Multi(t.Context()))
+	return z
 }
 
-func TestZooKeeperCalls(t *testing.T) {
-	t.Parallel()
-	z, lock := locked(t, "/leader")
-	ctx, conn := t.Context(), z.Client
-	failsWith := func(err, want error) bool { return errors.Is(err, want) && !derrno.InDoubt(err) }
-	Equal(t, failsWith(recipes.Assign(ctx, conn, lock, "1", []byte("mine")), zk.ErrNoNode), true)
-	Must(z.CreateOnce(ctx, "/jobs", nil))
-	Must(z.CreateOnce(ctx, "/current", nil))
-	for range 2 {
-		OK(recipes.Assign(ctx, conn, lock, "1", []byte("mine")))
-	}
-	Equal(t, failsWith(Err(z.Resumed().CreateOnce(ctx, "/jobs/1", nil)), zk.ErrNodeExists), true)
-	Must(conn.Create("/jobs/ephemeral", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll)))
-	Equal(t, failsWith(Err(z.CreateOnce(ctx, "/jobs/ephemeral", nil)), zk.ErrNodeExists), true)
-	Equal(t, Must(z.SetLocked(ctx, lock, "/jobs/1", []byte("changed"))).Version, 1)
-	Equal(t, failsWith(Err(z.CreateOnce(ctx, "/jobs/1", []byte("rival"))), zk.ErrNodeExists), true)
-	Equal(t, derrno.InDoubt(Err(z.Resumed().CreateOnce(ctx, "/jobs/1", []byte("mine")))), true)
+// locked connects, and acquires a lock.
+func locked(t *testing.T, path string) (derrnozk.ZooKeeper, *zk.Lock) {
+	z := session(t, os.Getenv("ZOOKEEPER"))
+	lock := zk.NewLock(z.Client, path, all)
+	OK(lock.Lock())
+	return Must(z.WithLock(lock)), lock
+}
 
-	holders, _, err := conn.Children("/leader")
+func TestTheCallsHaveTheClientsResultsAndErrors(t *testing.T) {
+	t.Parallel()
+	z, _ := locked(t, "/results")
+	ctx := t.Context()
+	Equal(t, Must(z.Create(ctx, "/node", nil, 0, all)), "/node")
+	Equal(t, Must(z.Create(ctx, "/node/", nil, zk.FlagEphemeralSequential, all)), "/node/0000000000")
+	Equal(t, Must(z.Set(ctx, "/node", nil, 0)).Version, 1)
+	failsWith(t, Err(z.Create(ctx, "/node", nil, 0, all)), zk.ErrNodeExists)
+	failsWith(t, Err(z.Create(ctx, "/node/a", nil, 0, nil)), zk.ErrInvalidACL)
+	failsWith(t, Err(z.Create(ctx, "/node/a", nil, zk.FlagTTL, all)), zk.ErrInvalidFlags)
+	failsWith(t, Err(z.Set(ctx, "node", nil, -1)), zk.ErrInvalidPath)
+	failsWith(t, z.Delete(ctx, "/node", -1), zk.ErrNotEmpty)
+	failsWith(t, z.Delete(ctx, "/zookeeper", -1), zk.ErrBadArguments)
+	Expect(t, Err(z.Multi(ctx, zk.DeleteRequest{Path: "/node"})), "invalid_argument", 0)
+	results, err := z.Multi(ctx, &zk.SetDataRequest{Path: "/node", Version: 1}, &zk.CheckVersionRequest{Path: "/node"})
+	failsWith(t, err, zk.ErrBadVersion)
+	Equal(t, len(results) == 2 && results[0].Error == nil && results[1].Error == zk.ErrBadVersion, true)
+
+	z.Client.Close()
+	err = z.Delete(ctx, "/node", -1)
+	failsWith(t, err, zk.ErrConnectionClosed)
+	Equal(t, outcome(err).Attempts, 1)
+}
+
+func TestAFormerHolderOfALockCannotWrite(t *testing.T) {
+	t.Parallel()
+	former, lock := locked(t, "/leader")
+	ctx, z := t.Context(), derrnozk.ZooKeeper{Client: former.Client, Receipts: former.Receipts}
+	OK(lock.Unlock())
+	unheld, err := z.WithLock(lock)
+	failsWith(t, err, zk.ErrNotLocked)
+	Expect(t, Err(unheld.Set(ctx, "/leader", nil, -1)), "invalid_argument", 0)
+	OK(lock.Lock())
+	for _, z := range []derrnozk.ZooKeeper{former, Must(former.WithLock(lock))} {
+		err := Err(z.Set(ctx, "/leader", nil, -1))
+		failsWith(t, err, zk.ErrNoNode)
+		Equal(t, strings.Contains(err.Error(), "/leader/"), true)
+	}
+	Equal(t, Must(Must(z.WithLock(lock)).Set(ctx, "/leader", nil, -1)).Version, 1)
+}
+
+func TestTheDirectoryForReceipts(t *testing.T) {
+	t.Parallel()
+	ctx, z := t.Context(), session(t, os.Getenv("ZOOKEEPER"))
+	Must(z.Create(ctx, "/forbidden", nil, 0, zk.WorldACL(zk.PermRead)))
+	for _, z.Receipts = range []string{"/forbidden", "/forbidden/a/b"} {
+		err := Err(z.Create(ctx, "/written", nil, 0, all))
+		failsWith(t, err, zk.ErrNoAuth)
+		Equal(t, strings.Contains(err.Error(), z.Receipts), true)
+	}
+	z.Receipts, z.ACL = "/deep/er/receipts", zk.WorldACL(zk.PermAll&^zk.PermWrite)
+	Must(z.Create(ctx, "/written", nil, 0, all))
+	failsWith(t, Err(z.Set(ctx, "/deep", nil, -1)), zk.ErrNoAuth)
+
+	for _, receipt := range []string{"", z.Receipts + "/a", "/deep/" + strings.Repeat("0", 32)} {
+		err := Err(z.Settle(ctx, receipt))
+		Expect(t, err, "invalid_argument", derrno.DoubtEarlierCopy)
+		again, ok := derrnozk.ReceiptFrom(err)
+		Equal(t, ok && again == receipt, true)
+	}
+}
+
+func TestAZooKeeperCallReturnsAtTheDeadline(t *testing.T) {
+	t.Parallel()
+	proxy := NewProxy(t, os.Getenv("ZOOKEEPER"))
+	z, receipt := session(t, proxy.Address), ""
+	proxy.Mute()
+	interrupted(t, func(ctx context.Context) error {
+		err := z.Delete(ctx, "/silent", -1)
+		receipt, _ = derrnozk.ReceiptFrom(err)
+		return err
+	})
+	Equal(t, z.Client.State(), zk.StateHasSession) // the client is still waiting for the response
+	Equal(t, Must(session(t, os.Getenv("ZOOKEEPER")).Settle(t.Context(), receipt)), false)
+}
+
+func TestTheRecipesForAQueue(t *testing.T) {
+	t.Parallel()
+	proxy := NewProxy(t, os.Getenv("ZOOKEEPER"))
+	ctx, z := t.Context(), session(t, proxy.Address)
+	Must(z.Create(ctx, "/jobs", nil, 0, all))
+	OK(recipes.Enqueue(ctx, z.Client, []byte("tea")))
+	names, _, err := z.Client.Children("/jobs")
 	OK(err)
-	OK(conn.Delete("/leader/"+holders[0], -1))
-	Equal(t, failsWith(Err(z.SetLocked(ctx, lock, "/current", nil)), zk.ErrNoNode), true)
-	Expect(t, Err(z.SetLocked(ctx, zk.NewLock(conn, "/leader", nil), "/current", nil)), "misuse", 0)
+	Equal(t, len(names), 1)
+	proxy.Lose(names[0], "")
+	Equal(t, Must(recipes.Take(ctx, z, names[0])), true)
+	Equal(t, Must(recipes.Take(ctx, z, names[0])), false)
+	Equal(t, proxy.Lost(), 1)
 }
 
 func TestTheSizeLimitIsThatOfTheServer(t *testing.T) {
 	t.Parallel()
-	z, lock := locked(t, "/sizes")
+	z, _ := locked(t, "/sizes")
 	const limit = 0xfffff
-	data := make([]byte, limit)
-	for _, write := range []func(derrnozk.ZooKeeper, int) error{
-		func(z derrnozk.ZooKeeper, n int) error { return Err(z.CreateOnce(t.Context(), "/big", data[:n])) },
-		func(z derrnozk.ZooKeeper, n int) error { return Err(z.SetLocked(t.Context(), lock, "/big", data[:n])) },
-	} {
-		size := limit
-		for derrno.FromError(write(z, size)).Kind() == derrno.KindTooLarge {
-			size--
-		}
-		_, stat, err := z.Client.Exists("/big")
-		OK(err)
-		Equal(t, int(stat.DataLength), size)
-
-		// With one more byte, the server closes the connection.
-		lenient := z
-		lenient.MaxRequestSize, lenient.Timeout = limit+1, 1
-		Equal(t, derrno.FromError(write(lenient, size+1)).Lost().Includes(derrno.LostLink), true)
-		Must(z.CreateOnce(t.Context(), "/sizes", nil)) // waits for the new connection
+	ctx, data := t.Context(), make([]byte, limit)
+	write := func(z derrnozk.ZooKeeper, size int) error {
+		return Err(z.Multi(ctx, &zk.CreateRequest{Path: "/big", Acl: all},
+			&zk.SetDataRequest{Path: "/big", Data: data[:size]}, &zk.DeleteRequest{Path: "/big", Version: 1}))
 	}
+	size := limit
+	for derrno.FromError(write(z, size)).Kind() == derrno.KindTooLarge {
+		size--
+	}
+	OK(write(z, size))
+
+	// With one more byte, the server closes the connection.
+	z.MaxRequestSize, z.Timeout = limit+1, 1
+	Equal(t, derrno.FromError(write(z, size+1)).Lost().Includes(derrno.LostLink), true)
 }
 
 func TestBadInputFailsBeforeAnythingIsSent(t *testing.T) {
-	_, nc, client := connect(t)
-	z, lock := locked(t, "/input")
+	ctx, client, z := t.Context(), patient(t), session(t, os.Getenv("ZOOKEEPER"))
 	z.MaxRequestSize = 1000
-	ctx, js := t.Context(), derrnonats.JetStream{Client: client}
-	kv := js.KeyValue(Must(client.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "input"})))
+	nc, kv := client.Conn(), bucket(t, client, jetstream.KeyValueConfig{Bucket: "input"})
 	type arguments = map[string]string
 	calls := map[string]func(arguments) error{
 		"publish": func(a arguments) error {
-			return Err(js.Publish(ctx, a["subject"], []byte(a["data"]), derrnonats.WithID(a["id"])))
+			return Err(kv.JetStream.Publish(ctx, a["subject"], []byte(a["data"]), jetstream.WithMsgID(a["id"])))
 		},
-		"create":      func(a arguments) error { return Err(kv.Create(ctx, a["key"], []byte(a["data"]))) },
-		"create_once": func(a arguments) error { return Err(z.CreateOnce(ctx, a["path"], []byte(a["data"]))) },
-		"set_locked": func(a arguments) error {
-			return Err(z.SetLocked(ctx, lock, a["path"], []byte(a["data"])))
+		"create": func(a arguments) error { return Err(kv.Create(ctx, a["key"], []byte(a["data"]))) },
+		"update": func(a arguments) error { return Err(kv.Update(ctx, a["key"], []byte(a["data"]), 1)) },
+		"multi": func(a arguments) error {
+			z.Receipts = a["receipts"]
+			return Err(z.Create(ctx, a["path"], []byte(a["data"]), 0, all))
 		},
-		"create_sequential_once": nil, "claim": nil, // Go does not have these calls
 	}
 	sent := nc.Stats().OutMsgs
 	for _, line := range strings.Fields(string(Must(os.ReadFile("../../data/cases/bad-input.csv"))))[1:] {
 		cells := strings.Split(line, ",")
-		given := arguments{"id": "id", "subject": "input", "key": "key", "path": "/input/a", "data": "data"}
-		call, isCall := calls[cells[0]]
-		if !isCall || given[cells[1]] == "" {
-			t.Errorf("%s has an unknown name", line)
+		given := arguments{
+			"id": "id", "subject": "input", "key": "key", "receipts": "/receipts", "path": "/input", "data": "data",
 		}
-		if call == nil || cells[2] == "<wrong_type>" { // the wrong type does not compile
+		call := calls[cells[0]]
+		if call == nil || given[cells[1]] == "" {
+			t.Fatalf("%s has an unknown name", line)
+		}
+		if cells[2] == "<wrong_type>" { // that does not compile
 			continue
 		}
 		given[cells[1]] = Must(url.PathUnescape(cells[2]))
@@ -156,6 +225,5 @@ func TestBadInputFailsBeforeAnythingIsSent(t *testing.T) {
 			t.Errorf("%s: %v", line, err)
 		}
 	}
-	Equal(t, derrno.InDoubt(Err(z.Resumed().CreateOnce(ctx, "", nil))), true)
-	Equal(t, derrno.InDoubt(Err(js.Publish(ctx, "input", nil, derrnonats.WithResume(derrnonats.Resume{})))), true)
+	Equal(t, derrno.InDoubt(Err(kv.Resumed(derrnonats.Resume{}).Create(ctx, "key", nil))), true)
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	derrno "example.com/derrno/bindings/go"
+	"example.com/derrno/bindings/go/internal/stop"
 )
 
 // DefaultTimeout is the time after which a call starts no retry.
@@ -19,4 +20,17 @@ func Invalid(isResumed bool, kind derrno.Kind, format string, arguments ...any) 
 			derrno.FactResent)
 	}
 	return err
+}
+
+// Stop returns an error that ends a request at once; see [stop.Error].
+func Stop(reason derrno.StopReason, description string, cause error) error {
+	return &stop.Error{Reason: string(reason), Description: description, Cause: cause}
+}
+
+// Unsent marks an error that precedes the write.
+func Unsent(err error) error { return derrno.WithFacts(err, derrno.FactNotSent) }
+
+// Closed ends a request whose client will never connect again. cause is the client's error for that.
+func Closed(cause error) error {
+	return Stop(derrno.StopCancelled, "the client has been closed", Unsent(cause))
 }

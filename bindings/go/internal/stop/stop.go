@@ -6,7 +6,8 @@ package stop
 type Error struct {
 	Reason      string // a derrno.StopReason
 	Description string
-	// Cause is the error of the attempt. It is nil for Verify, and if the attempt has sent no write.
+	// Cause is the error of the attempt. If it is nil, the attempt has sent nothing, and does not
+	// count.
 	Cause error
 }
 

@@ -33,7 +33,7 @@ func main() {
 	dialog.Serve(func(addresses, name string, timeout time.Duration) (c dialog.Client, _ error) {
 		db := open(addresses, name)
 		c.Close = func() { db.Close() }
-		c.Write = func(w dialog.Write) error {
+		write := func(w dialog.Write) error {
 			const plain = "INSERT INTO log VALUES (?)"
 			ctx := context.Background()
 			retrying := dqlite.DB{Client: db, Timeout: w.Timeout, StatementTimeout: timeout}
@@ -61,6 +61,7 @@ func main() {
 				return Err(conn.ExecContext(ctx, plain, w.Key))
 			})
 		}
+		c.Write = func(w dialog.Write) (any, error) { return nil, write(w) }
 		return c, db.Ping()
 	})
 }

@@ -25,6 +25,5 @@ func main() {
 	nc.Subscribe("billing.charge", func(*nats.Msg) {}) // a service that never replies
 	_, err = nc.Request("billing.charge", nil, 100*time.Millisecond)
 	fmt.Println(derrno.FromError(err), "in doubt:", derrno.InDoubt(err))
-	fmt.Println("timeout:", derrno.FromError(err).Kind() == derrno.KindTimeout)
 	fmt.Println("may retry:", derrno.MayRetry(err, derrno.OpSingleWrite))
 }

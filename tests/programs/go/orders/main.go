@@ -7,7 +7,6 @@ import (
 	"os"
 	"time"
 
-	derrno "example.com/derrno/bindings/go"
 	"example.com/derrno/bindings/go/derrnonats"
 
 	"github.com/nats-io/nats.go"
@@ -18,20 +17,13 @@ func main() {
 	ctx := context.Background()
 	client := must(jetstream.New(must(nats.Connect(os.Getenv("NATS_URL"), nats.Timeout(time.Minute)))))
 	must(client.CreateStream(ctx, jetstream.StreamConfig{Name: "shop", Subjects: []string{"shop.>"}}))
-	bucket := must(client.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "packers"}))
 
 	js := derrnonats.JetStream{Client: client}
 	ack, err := js.Publish(ctx, "shop.orders", []byte("tea"))
 	if resume, ok := derrnonats.ResumeFrom(err); ok { // in doubt: try again now, or save it for later
-		ack, err = js.Publish(ctx, "shop.orders", []byte("tea"), derrnonats.WithResume(resume))
+		ack, err = js.Resumed(resume).Publish(ctx, "shop.orders", []byte("tea"))
 	}
 	fmt.Println("stored as message", must(ack, err).Sequence)
-
-	kv := js.KeyValue(bucket)
-	for _, worker := range []string{"alice", "bob"} {
-		_, err := kv.Create(ctx, "order-1", []byte(worker))
-		fmt.Println(worker, "has the order:", err == nil, "in doubt:", derrno.InDoubt(err))
-	}
 }
 
 func must[T any](value T, err error) T {

@@ -3,14 +3,44 @@ package recipes
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
+	"strconv"
 	"time"
 
 	derrno "example.com/derrno/bindings/go"
-	_ "example.com/derrno/bindings/go/nats"
+	"example.com/derrno/bindings/go/derrnonats"
 
 	"github.com/nats-io/nats.go/jetstream"
 )
+
+// AddStock changes a counter exactly once, even if other workers change it too.
+func AddStock(ctx context.Context, kv derrnonats.KeyValue, item string, amount int) error {
+	for {
+		entry, err := kv.Client.Get(ctx, item)
+		if err != nil {
+			return derrno.WithFacts(err, derrno.FactNotSent) // so that it is not in doubt
+		}
+		stock, _ := strconv.Atoi(string(entry.Value()))
+		_, err = kv.Update(ctx, item, []byte(strconv.Itoa(stock+amount)), entry.Revision())
+		if !errors.Is(err, jetstream.ErrKeyRevisionMismatch) {
+			return err
+		}
+	}
+}
+
+// Lead holds a lease in a bucket that has this TTL. work must return when its context ends.
+func Lead(ctx context.Context, kv derrnonats.KeyValue, ttl time.Duration, work func(context.Context)) error {
+	term, cancel := context.WithTimeout(ctx, ttl/2) // starts before the write
+	revision, err := kv.Create(term, "leader", nil) // jetstream.ErrKeyExists if another worker has it
+	for err == nil {
+		work(term)
+		cancel()
+		term, cancel = context.WithTimeout(ctx, ttl/2)
+		revision, err = kv.Update(term, "leader", nil, revision)
+	}
+	cancel()
+	return err
+}
 
 // Append publishes a message that has no ID, so it is resent only if it was not stored.
 func Append(ctx context.Context, js jetstream.JetStream, subject string, data []byte,
@@ -23,32 +53,5 @@ func Append(ctx context.Context, js jetstream.JetStream, subject string, data []
 			_, err := js.Publish(ctx, subject, data)
 			return err
 		},
-	}.Do(ctx)
-}
-
-// Increment adds 1 to a counter once. Each worker makes one call at a time, with a new token.
-// Create the counter with the value {}.
-func Increment(ctx context.Context, kv jetstream.KeyValue, key, worker, token string) error {
-	send := func(ctx context.Context) error {
-		counter := struct {
-			Count  int               `json:"count"`
-			Tokens map[string]string `json:"tokens"`
-		}{Tokens: map[string]string{}}
-		entry, err := kv.Get(ctx, key)
-		if err == nil {
-			err = json.Unmarshal(entry.Value(), &counter)
-		}
-		if last, ok := counter.Tokens[worker]; err != nil || ok && last == token {
-			return derrno.WithFacts(err, derrno.FactRead)
-		}
-		counter.Count++
-		counter.Tokens[worker] = token
-		value, _ := json.Marshal(counter)
-		_, err = kv.Update(ctx, key, value, entry.Revision())
-		return err
-	}
-	return derrno.Request{
-		Operation: derrno.OpIdempotent | derrno.OpRereads, Send: send,
-		Timeout: time.Minute, AttemptTimeout: 5 * time.Second,
 	}.Do(ctx)
 }

@@ -2,19 +2,27 @@ package recipes
 
 import (
 	"context"
+	"errors"
 
 	"example.com/derrno/bindings/go/derrnozk"
 
 	"github.com/go-zookeeper/zk"
 )
 
-// Assign stores a job, and makes it the current one unless the caller has lost the lock.
-func Assign(ctx context.Context, conn *zk.Conn, lock *zk.Lock, id string, job []byte) error {
-	z := derrnozk.ZooKeeper{Client: conn}
-	path, err := z.CreateOnce(ctx, "/jobs/"+id, job)
-	if err != nil {
-		return err
-	}
-	_, err = z.SetLocked(ctx, lock, "/current", []byte(path))
+// Enqueue adds a job to the queue /jobs.
+func Enqueue(ctx context.Context, conn *zk.Conn, job []byte) error {
+	z := derrnozk.ZooKeeper{Client: conn, Receipts: "/receipts"}
+	_, err := z.Create(ctx, "/jobs/job-", job, zk.FlagSequence, zk.WorldACL(zk.PermAll))
 	return err
+}
+
+// Take reports whether this worker has removed a job that it found with conn.Children.
+func Take(ctx context.Context, z derrnozk.ZooKeeper, name string) (bool, error) {
+	err := z.Delete(ctx, "/jobs/"+name, -1)
+	if receipt, ok := derrnozk.ReceiptFrom(err); ok { // in doubt
+		return z.Settle(context.WithoutCancel(ctx), receipt)
+	} else if errors.Is(err, zk.ErrNoNode) { // another worker has it
+		return false, nil
+	}
+	return err == nil, err
 }

@@ -65,7 +65,7 @@ CLIENTS = [
         system="zookeeper",
         version=pinned(r"/zk v(\S+)"),
         command=lambda directory: [*build_with_modules(directory), "zookeeper"],
-        writes={"plain": PLAIN, "recipe": RECIPE, "locked": LOCKED},
+        writes={"plain": PLAIN, "create": RECIPE, "sequential": RECIPE, "locked": LOCKED},
     ),
     Client(
         name="go-dqlite",
