@@ -61,7 +61,8 @@ class Program:
             await self.start()
         self.errors.seek(0)
         self.errors.truncate()
-        self.run = run
+        await run.prepare()
+        self.run = run  # not earlier, because the previous run's client may still be reconnecting
         try:
             await run.play(self)
             return True

@@ -144,7 +144,6 @@ class Run:
         self.answered.set()
 
     async def play(self, program):
-        await self.prepare()
         command = f"write {self.scenario.write} {self.key}{await self.connect(program)}"
         if self.has("outage"):
             command += f" timeout {round(1000 * OUTAGE_TIMEOUTS * self.timeout)}"
