@@ -1,19 +1,35 @@
 import derrno.*;
+import java.util.*;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.zookeeper.CreateMode;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.zookeeper.*;
 
-/** Exactly-once writes with Curator. docs/JAVA.md explains them. */
+/** A job queue with Curator. docs/JAVA.md explains it. */
 class Jobs {
-    static void run(CuratorFramework curator, byte[] job, byte[] me) throws Exception {
-        var zk = RetryingCurator.of(curator);
-        zk.createOnce("/job-17", job); // fails if the node exists with other data
-        zk.createSequentialOnce("/queue", job); // consumers may delete it at any time
-        zk.claim("/leader", me, CreateMode.EPHEMERAL); // fails if another session has the name
+    static void submit(RetryingCurator zk, byte[] job) throws Exception {
+        Optional<String> path = zk.create("/jobs/job-", job, CreateMode.PERSISTENT_SEQUENTIAL);
+        System.out.println("queued " + path.orElse("under an unknown name"));
+    }
 
-        var mutex = new RetryingCurator.Mutex(curator, "/lock");
+    static Optional<byte[]> take(CuratorFramework curator, RetryingCurator zk) throws Exception {
+        for (String name : new TreeSet<>(curator.getChildren().forPath("/jobs"))) {
+            try {
+                byte[] job = curator.getData().forPath("/jobs/" + name);
+                zk.delete("/jobs/" + name, -1);
+                return Optional.of(job);
+            } catch (KeeperException.NoNodeException anotherConsumerWasFaster) {
+                // Try the next job.
+            }
+        }
+        return Optional.empty();
+    }
+
+    static void configure(CuratorFramework curator, RetryingCurator zk, byte[] config)
+            throws Exception {
+        var mutex = new InterProcessMutex(curator, "/lock");
         mutex.acquire();
         try {
-            zk.setLocked(mutex.node(), "/job-17", me); // fails if the lock has been lost
+            zk.withLock(mutex).setData("/config", config, -1);
         } finally {
             mutex.release();
         }

@@ -1,19 +1,19 @@
 import derrno.*;
 import io.nats.client.Connection;
+import io.nats.client.impl.Headers;
 
-/** Exactly-once writes with jnats. docs/JAVA.md explains them. */
+/** Exactly-once publishing with jnats. docs/JAVA.md explains it. */
 class Orders {
-    static void run(Connection nc, byte[] order, byte[] me) throws Exception {
+    static void run(Connection nc, byte[] order) throws Exception {
         var js = RetryingJetStream.of(nc);
         js.publish("orders.new", order); // under a random ID
         js.publish("orders.paid", order, "payment-17"); // under an ID of yours
-        js.keyValue("owners").create("order-17", me); // fails if another client has the key
+        js.publish("orders.packed", new Headers().put("Trace-Id", "4bf9"), order);
 
         try {
             js.publish("orders.shipped", order);
         } catch (InDoubtException doubt) {
-            Resume resume = doubt.resume().orElseThrow(); // store id() and firstSent() if needed
-            js.publish("orders.shipped", order, resume);
+            js.resumed(doubt.resume().orElseThrow()).publish("orders.shipped", order);
         }
     }
 }

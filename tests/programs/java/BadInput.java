@@ -6,7 +6,7 @@ import java.util.*;
 
 /** A row of tests/data/cases/bad-input.csv, as the arguments of a call. */
 record BadInput(String call, String argument, String value) {
-    private static final Set<String> NATS = Set.of("publish", "create");
+    private static final Set<String> NATS = Set.of("publish", "create", "update");
     private static final int OVER_LIMIT = 1_100_000;
 
     /** Returns the cases of NATS, or else all the others. */

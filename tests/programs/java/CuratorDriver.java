@@ -1,21 +1,21 @@
+import static org.apache.zookeeper.CreateMode.*;
+
 import derrno.*;
 import dev.failsafe.Failsafe;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.*;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.*;
-import org.apache.curator.framework.imps.DefaultACLProvider;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.*;
 import org.apache.zookeeper.*;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
 
 class CuratorDriver extends Driver {
-    private static final int INCREMENTS = 200;
-
     private CuratorFramework curator;
-    private RetryingCurator.Mutex mutex;
+    private RetryingCurator calls;
+    private RetryingCurator locked;
     private String root;
 
     public static void main(String[] args) {
@@ -23,7 +23,7 @@ class CuratorDriver extends Driver {
     }
 
     /** The ready-made calls run with the usual policy, because this one leaves it on for them. */
-    private static CuratorFrameworkFactory.Builder builder(String address) {
+    static CuratorFrameworkFactory.Builder builder(String address) {
         var usual = new ExponentialBackoffRetry(1000, 3);
         boolean resends = System.getenv("MATRIX_DEFAULTS") != null;
         return CuratorFrameworkFactory.builder().connectString(address)
@@ -35,28 +35,52 @@ class CuratorDriver extends Driver {
         client = curator = builder(address).sessionTimeoutMs(timeoutMs).build();
         root = "/" + name;
         curator.start();
+        calls = RetryingCurator.of(curator, root + "-receipts");
         READ.run(() -> curator.checkExists().forPath("/"));
     }
 
     void lock() throws Exception {
-        mutex = new RetryingCurator.Mutex(curator, root + "/lock");
+        var mutex = new InterProcessMutex(curator, root + "/lock");
         mutex.acquire();
+        locked = calls.withLock(mutex);
     }
 
-    void write(String write, String key, How how) throws Exception {
-        var calls = RetryingCurator.of(curator).withTimeout(PATIENCE);
-        var zk = how.isResumed() ? calls.resumed() : calls;
-        Retry plain = how.plain().withFacts(Fact.SENT_ONCE);
-        var mode = CreateMode.PERSISTENT_SEQUENTIAL;
-        String path = root + "/" + key + "-";
-        switch (write) {
-            case "recipe" -> zk.createOnce(root + "/" + key, key.getBytes());
-            case "sequential" -> zk.createSequentialOnce(root, key.getBytes(), key);
-            case "claim" -> zk.claim(root + "/" + key, key.getBytes());
-            case "locked" -> zk.setLocked(mutex.node(), root + "/data", key.getBytes());
-            case "background" -> plain.run(() -> createInBackground(path, mode));
-            default -> plain.run(() -> curator.create().withMode(mode).forPath(path));
+    Object write(String write, String key, How how) throws Exception {
+        var zk = (write.equals("locked") ? locked : calls).withTimeout(how.timeout());
+        if (how.doubt() != null) {
+            return settled(zk.settle(how.doubt().receipt().orElseThrow()));
         }
+        Retry plain = how.plain().withFacts(Fact.SENT_ONCE);
+        String path = root + "/" + key;
+        byte[] data = key.getBytes();
+        int version = (int) how.revision();
+        return switch (write) {
+            case "create" -> zk.create(path, data, PERSISTENT).orElse(null);
+            case "ephemeral" -> zk.create(path, data, EPHEMERAL).orElse(null);
+            case "sequential" -> zk.create(path + "-", data, PERSISTENT_SEQUENTIAL).orElse(null);
+            case "update", "locked" ->
+                    zk.setData(root + "/data", data, version).map(Stat::getVersion).orElse(null);
+            case "delete" -> {
+                zk.delete(path, version);
+                yield null;
+            }
+            case "transaction" -> multi(zk, version, path + "-", data, PERSISTENT_SEQUENTIAL);
+            case "mixed" -> multi(zk, version, path, data, EPHEMERAL);
+            case "background" -> {
+                plain.run(() -> createInBackground(path + "-", PERSISTENT_SEQUENTIAL));
+                yield null;
+            }
+            default -> plain.call(
+                    () -> curator.create().withMode(PERSISTENT_SEQUENTIAL).forPath(path + "-"));
+        };
+    }
+
+    private Integer multi(RetryingCurator zk, int version, String path, byte[] data,
+            CreateMode mode) throws Exception {
+        var op = curator.transactionOp();
+        var set = op.setData().withVersion(version).forPath(root + "/data", data);
+        return zk.multi(List.of(set, op.create().withMode(mode).forPath(path, data)))
+                .map(results -> results.get(0).getResultStat().getVersion()).orElse(null);
     }
 
     private void createInBackground(String path, CreateMode mode) throws Exception {
@@ -70,24 +94,16 @@ class CuratorDriver extends Driver {
     }
 
     void everyday(String address, String nowhere) throws Exception {
-        open(address, "", (int) PATIENCE.toMillis());
+        open(address, "everyday", (int) PATIENCE.toMillis());
         curator.create().forPath("/count", "0".getBytes());
-        Callable<Long> increment = () -> Counter.increment(curator, "/count");
-        var pool = Executors.newFixedThreadPool(4);
-        for (var result : pool.invokeAll(Collections.nCopies(INCREMENTS, increment))) {
-            result.get();
-        }
+        Counter.reset(curator, "/count", 0);
+        var pool = Executors.newSingleThreadExecutor();
         rejected("NODEEXISTS", () -> curator.create().forPath("/count"));
-        rejected("NODEEXISTS", () -> createInBackground("/count", CreateMode.PERSISTENT));
+        rejected("NODEEXISTS", () -> createInBackground("/count", PERSISTENT));
         rejected("NONODE", () -> pool.submit(() -> curator.delete().forPath("/none")).get());
-        curator.create().forPath("/text", "a".getBytes());
-        throwsA(NumberFormatException.class, () -> Counter.increment(curator, "/text"));
         rejected("BADVERSION", () -> Counter.reset(curator, "/count", 0));
-        same("" + INCREMENTS, new String(curator.getData().forPath("/count")));
-        calls(address);
-        var calls = RetryingCurator.of(curator);
+        new CuratorCalls(this, curator.getZookeeperClient().getZooKeeper(), address).check(nowhere);
         curator.close();
-        throwsA(IllegalStateException.class, () -> calls.createOnce("/late", new byte[0]));
         inDoubt("CLOSING", () -> curator.create().forPath("/late"));
 
         var failsafe = Failsafe.with(Libraries.FAILSAFE);
@@ -102,34 +118,6 @@ class CuratorDriver extends Driver {
         rejected("NONODE", () -> resilience4j.executeCallable(() -> fail(Code.NONODE)));
         same(1, attempts.getAndSet(0));
         same(Effect.NOT_APPLIED, Derrno.fromError(new Libraries.SoldOutException()).effect());
-    }
-
-    private void calls(String address) throws Exception {
-        ZooKeeper raw = curator.getZookeeperClient().getZooKeeper();
-        try (var spaced = builder(address).namespace("space").build()) {
-            spaced.start();
-            spaced.create().forPath("/queue");
-            ZooKeeperCalls.check(this, RetryingCurator.of(spaced), raw, "/space");
-            spaced.delete().forPath("/leader");
-            Jobs.run(spaced, new byte[] {1}, new byte[] {2});
-            same(1, raw.exists("/space/job-17", false).getVersion());
-            same(1, raw.getChildren("/space/queue", false).size());
-        }
-        var provider = new DefaultACLProvider() {
-            @Override
-            public List<ACL> getAclForPath(String path) {
-                return path.equals("/space/zip") ? ZooDefs.Ids.READ_ACL_UNSAFE : getDefaultAcl();
-            }
-        };
-        var custom = builder(address).namespace("space").aclProvider(provider).enableCompression();
-        try (var compressing = custom.build()) {
-            compressing.start();
-            var zk = RetryingCurator.of(compressing);
-            zk.createOnce("/zip", new byte[2 << 20]);
-            zk.createOnce("/zip", new byte[2 << 20]);
-            same(2 << 20, compressing.getData().forPath("/zip").length);
-            same(ZooDefs.Ids.READ_ACL_UNSAFE, raw.getACL("/space/zip", null));
-        }
     }
 
     private final AtomicInteger attempts = new AtomicInteger();

@@ -1,7 +1,8 @@
 import derrno.*;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.Scanner;
+import java.util.*;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Without arguments, a client of the fault matrix; see tests/suites/matrix/README.md. Given the
@@ -11,17 +12,23 @@ abstract class Driver {
     static final Duration PATIENCE = Duration.ofSeconds(60);
     static final Retry READ = Retry.of(PATIENCE, Operation.READ.newSession());
 
-    /** The options of a write. {@code keyAge} is null unless it is resumed. */
-    record How(Duration timeout, Duration keyAge) {
-        static How parse(String[] words) {
-            String option = words.length > 3 ? words[3] : "";
-            Duration value = option.isEmpty() ? null : Duration.ofMillis(Long.parseLong(words[4]));
-            return switch (option) {
-                case "" -> new How(PATIENCE, null);
-                case "timeout" -> new How(value, null);
-                case "resumed" -> new How(PATIENCE, value);
-                default -> throw new AssertionError("unknown option: " + option);
-            };
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
+
+    /**
+     * The options of a write. {@code keyAge} is null without the option {@code resumed}, and {@code
+     * doubt} is null except for the command {@code resume}.
+     */
+    record How(Duration timeout, long revision, Duration keyAge, InDoubtException doubt) {
+        static How parse(String[] words, InDoubtException doubt) {
+            var options = new HashMap<String, Long>();
+            for (int i = 3; i < words.length; i += 2) {
+                options.put(words[i], Long.parseLong(words[i + 1]));
+            }
+            Long timeout = doubt == null ? options.get("timeout") : null;
+            Long age = options.get("resumed");
+            return new How(timeout == null ? PATIENCE : Duration.ofMillis(timeout),
+                    options.getOrDefault("revision", -1L),
+                    age == null ? null : Duration.ofMillis(age), doubt);
         }
 
         boolean isResumed() { return keyAge != null; }
@@ -32,10 +39,14 @@ abstract class Driver {
     /** Closed in the background, because a client that is cut off can wait for a long time. */
     AutoCloseable client;
     private int mistakes;
+    /** The last write that ended in doubt, and its outcome. */
+    private String[] unsettled;
+    private InDoubtException doubt;
 
     abstract void open(String address, String name, int timeoutMs) throws Exception;
 
-    abstract void write(String write, String key, How how) throws Exception;
+    /** Returns the result, or null if it is unknown. */
+    abstract Object write(String write, String key, How how) throws Exception;
 
     abstract void everyday(String address, String nowhere) throws Exception;
 
@@ -63,8 +74,9 @@ abstract class Driver {
     private String answer(String[] words) {
         try {
             if (words[0].equals("write")) {
-                write(words[1], words[2], How.parse(words));
-                return "done";
+                return outcome(words, null);
+            } else if (words[0].equals("resume")) {
+                return outcome(unsettled, doubt);
             } else if (words[0].equals("lock")) {
                 lock();
                 return "ok";
@@ -76,10 +88,39 @@ abstract class Driver {
                 open(words[1], words[2], Integer.parseInt(words[3]));
             }
             return "ok";
-        } catch (InDoubtException error) {
-            return "doubt " + error.getMessage() + " " + error.getCause();
         } catch (Exception error) {
-            return (words[0].equals("write") ? "failed " : "error ") + error;
+            return "error " + error;
+        }
+    }
+
+    private String outcome(String[] words, InDoubtException earlier) {
+        How how = How.parse(words, earlier);
+        try {
+            return "done " + Objects.toString(write(words[1], words[2], how), "unknown");
+        } catch (InDoubtException error) {
+            unsettled = words;
+            doubt = error;
+            String reason = error.stopReason().name().toLowerCase(Locale.ROOT);
+            return "doubt " + reason + " " + error.getMessage() + " " + error.getCause();
+        } catch (Exception error) {
+            return "failed " + error;
+        }
+    }
+
+    /** Turns the result of {@code settle} into that of a write. */
+    static Object settled(boolean wasApplied) {
+        if (!wasApplied) {
+            throw new IllegalStateException("the write was not applied");
+        }
+        return null;
+    }
+
+    static void await(BooleanSupplier condition) {
+        for (long start = System.nanoTime(); !condition.getAsBoolean(); ) {
+            if (System.nanoTime() - start > PATIENCE.toNanos()) {
+                throw new AssertionError("the condition did not become true");
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
@@ -115,6 +156,13 @@ abstract class Driver {
             throw new AssertionError("expected " + type.getName() + ", found " + error, error);
         }
         return type.cast(error);
+    }
+
+    /** The call must throw this type, and must not look in doubt to an enclosing loop. */
+    final <E extends Exception> E fails(Class<E> type, Retry.Action<Exception> call) {
+        E error = throwsA(type, call);
+        same(Effect.NOT_APPLIED, Derrno.fromError(error).effect());
+        return error;
     }
 
     final boolean same(Object expected, Object found) {

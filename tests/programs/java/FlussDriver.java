@@ -29,7 +29,7 @@ class FlussDriver extends Driver {
         keyed = connection.getTable(TablePath.of("fluss", "recipe")).newUpsert().createWriter();
     }
 
-    void write(String write, String key, How how) throws Exception {
+    Object write(String write, String key, How how) throws Exception {
         var row = GenericRow.of(BinaryString.fromString(key));
         if (write.equals("recipe")) {
             Retry retry = how.isResumed() ? FlussWrites.INSERT.resumed() : FlussWrites.INSERT;
@@ -37,6 +37,7 @@ class FlussDriver extends Driver {
         } else {
             how.plain().run(() -> log.append(row).get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         }
+        return null;
     }
 
     /** systems/fluss/live/everyday.py has created the tables. */

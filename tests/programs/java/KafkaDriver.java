@@ -27,13 +27,14 @@ class KafkaDriver extends Driver {
     }
 
     /** The writes differ only in whether the delivery timeout ends before the fault does. */
-    void write(String write, String key, How how) throws Exception {
+    Object write(String write, String key, How how) throws Exception {
         if (client == null) {
             int deliveryMs = timeoutMs + (write.equals("plain") ? 100 : (int) PATIENCE.toMillis());
             client = producer = producer(address,
                     Map.of("request.timeout.ms", timeoutMs, "delivery.timeout.ms", deliveryMs));
         }
         KafkaWrites.send(producer, new ProducerRecord<>(write, key, key));
+        return null;
     }
 
     private static void send(Producer<String, String> to, String topic, int size) throws Exception {

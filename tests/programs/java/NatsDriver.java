@@ -1,19 +1,13 @@
 import derrno.*;
 import io.nats.client.*;
 import io.nats.client.api.*;
-import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 class NatsDriver extends Driver {
-    private Connection connection;
     private JetStream js;
     private RetryingJetStream calls;
     private RetryingKeyValue keys;
@@ -24,7 +18,7 @@ class NatsDriver extends Driver {
         new NatsDriver().run(args);
     }
 
-    private static Options.Builder options(String address) {
+    static Options.Builder options(String address) {
         return Options.builder().server(address).connectionTimeout(PATIENCE)
                 .requestCleanupInterval(PATIENCE); // also the timeout of publishAsync
     }
@@ -32,154 +26,37 @@ class NatsDriver extends Driver {
     void open(String address, String name, int timeoutMs) throws Exception {
         this.name = name;
         this.timeoutMs = timeoutMs;
-        var options = options(address).connectionTimeout(timeoutMs); // also that of a request
-        client = connection = Nats.connect(options.build());
-        js = connection.jetStream();
-        calls = RetryingJetStream.of(connection);
+        // A connection can take longer than a short request, because the JVM has just started.
+        long connectMs = Math.max(timeoutMs, Options.DEFAULT_CONNECTION_TIMEOUT.toMillis());
+        Connection connection = Nats.connect(options(address).connectionTimeout(connectMs).build());
+        client = connection;
+        var options = JetStreamOptions.builder().requestTimeout(Duration.ofMillis(timeoutMs));
+        js = connection.jetStream(options.build());
+        calls = RetryingJetStream.of(connection, options.build());
         keys = calls.keyValue(name);
     }
 
-    void write(String write, String key, How how) throws Exception {
+    Object write(String write, String key, How how) throws Exception {
         String subject = name + "." + key;
         byte[] data = key.getBytes();
-        switch (write) {
-            case "recipe" -> {
-                if (how.isResumed()) {
-                    Instant firstSent = Instant.now().minus(how.keyAge());
-                    calls.publish(subject, data, new Resume(key, firstSent));
-                } else {
-                    calls.publish(subject, data, key);
-                }
+        Resume resume = how.doubt() != null ? how.doubt().resume().orElseThrow()
+                : how.isResumed() ? new Resume(key, Instant.now().minus(how.keyAge()))
+                : null;
+        var stream = (resume == null ? calls : calls.resumed(resume)).withTimeout(how.timeout());
+        var bucket = (resume == null ? keys : keys.resumed(resume)).withTimeout(how.timeout());
+        return switch (write) {
+            case "recipe" -> stream.publish(subject, data, key).getSeqno();
+            case "create" -> bucket.create(key, data);
+            case "update" -> bucket.update(key, data, how.revision());
+            case "delete" -> {
+                bucket.delete(key, how.revision());
+                yield null;
             }
-            case "create" -> (how.isResumed() ? keys.resumed() : keys).create(key, data);
-            case "async" -> how.plain().run(
-                    () -> js.publishAsync(subject, data).get(timeoutMs, TimeUnit.MILLISECONDS));
-            default -> how.plain().run(() -> js.publish(subject, data));
-        }
-    }
-
-    private void publishes(Connection nc) throws Exception {
-        var streams = nc.jetStreamManagement();
-        streams.addStream(
-                StreamConfiguration.builder().name("orders").subjects("orders.>").build());
-        nc.keyValueManagement().create(KeyValueConfiguration.builder().name("owners").build());
-        byte[] x = {1};
-        Orders.run(nc, x, x);
-        long sent = connection.getStatistics().getRequestsSent();
-        for (BadInput bad : BadInput.load(true)) {
-            String subject = bad.text("subject", "orders.a");
-            var resume = new Resume(bad.text("id", "a"), Instant.now());
-            if (bad.call().equals("publish")) {
-                throwsA(IllegalArgumentException.class,
-                        () -> calls.publish(subject, bad.data(), resume.id()));
-                throwsA(InDoubtException.class, () -> calls.publish(subject, bad.data(), resume));
-            } else {
-                String key = bad.text("key", "a");
-                throwsA(IllegalArgumentException.class, () -> keys.create(key, bad.data()));
-                throwsA(InDoubtException.class, () -> keys.resumed().create(key, bad.data()));
-            }
-        }
-        same(4L, calls.publish("orders.a", x, "a").getSeqno());
-        same(sent + 1, connection.getStatistics().getRequestsSent()); // and no lookup
-        same(4L, calls.publish("orders.a", x, new Resume("a", Instant.now())).getSeqno());
-        for (int seconds : new int[] {-61, 5}) {
-            var resume = new Resume("b", Instant.now().plusSeconds(seconds));
-            var doubt = throwsA(InDoubtException.class, () -> calls.publish("orders.a", x, resume));
-            same(List.of(StopReason.DEDUP_WINDOW, 0, resume),
-                    List.of(doubt.stopReason(), doubt.attempts(), doubt.resume().orElseThrow()));
-        }
-        var unknown = throwsA(InDoubtException.class,
-                () -> calls.publish("nobody", x, new Resume("b", Instant.now())));
-        same(0, unknown.attempts());
-        same(4L, streams.getStreamInfo("orders").getStreamState().getLastSequence());
-
-        Instant start = Instant.now().minusMillis(1);
-        var rejection = throwsA(InDoubtException.class, () -> calls.publish("full", new byte[200]));
-        same(true, rejection.getMessage().endsWith(" if true: unreplicated."));
-        same(true, rejection.resume().orElseThrow().firstSent().isAfter(start));
-        throwsA(JetStreamApiException.class,
-                () -> calls.withFacts(Fact.UNREPLICATED).publish("full", new byte[200]));
-        var noAck = JetStreamOptions.builder().publishNoAck(true).build();
-        throwsA(IllegalArgumentException.class, () -> RetryingJetStream.of(nc, noAck));
-        throwsA(IOException.class, () -> calls.keyValue("absent"));
-    }
-
-    private void creates(KeyValue bucket) throws Exception {
-        byte[] mine = {1};
-        byte[] theirs = {2};
-        long revision = keys.create("owner", mine);
-        same(revision, keys.create("owner", mine));
-        same(revision, keys.resumed().create("owner", mine));
-        long sent = connection.getStatistics().getRequestsSent();
-        var taken = throwsA(JetStreamApiException.class, () -> keys.create("owner", theirs));
-        same(sent + 1, connection.getStatistics().getRequestsSent()); // only the read
-        same(List.of(10071, false),
-                List.of(taken.getApiErrorCode(), Derrno.fromError(taken).isInDoubt()));
-        throwsA(JetStreamApiException.class, () -> keys.resumed().create("owner", theirs));
-        bucket.put("owner", theirs); // this hides who created it
-        throwsA(JetStreamApiException.class, () -> keys.create("owner", mine));
-        throwsA(InDoubtException.class, () -> keys.resumed().create("owner", mine));
-        bucket.delete("owner");
-        throwsA(InDoubtException.class, () -> keys.resumed().create("owner", mine));
-        same(revision + 3, keys.create("owner", mine));
-    }
-
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
-    }
-
-    /** Returns a wrapper whose first write runs the action instead, and then times out. */
-    private RetryingKeyValue timingOut(KeyValue bucket, Duration timeout,
-            Retry.Action<Exception> action) throws Exception {
-        var isFirst = new AtomicBoolean(true);
-        KeyValue faulty = proxy(KeyValue.class, (self, method, arguments) -> {
-            if (method.getName().equals("update") && isFirst.getAndSet(false)) {
-                action.run();
-                throw new IOException("Timeout or no response waiting for NATS JetStream server");
-            }
-            try {
-                return method.invoke(bucket, arguments);
-            } catch (ReflectiveOperationException wrapper) {
-                throw wrapper.getCause();
-            }
-        });
-        Connection nc = proxy(Connection.class, (self, method, arguments) -> {
-            boolean opensBucket = method.getName().equals("keyValue");
-            return opensBucket ? faulty : method.invoke(connection, arguments);
-        });
-        return RetryingJetStream.of(nc).withTimeout(timeout).keyValue(bucket.getBucketName());
-    }
-
-    private void createsWithTtl(Connection nc) throws Exception {
-        byte[] mine = {1};
-        byte[] theirs = {2};
-        var buckets = nc.keyValueManagement();
-        buckets.create(KeyValueConfiguration.builder("lasting").ttl(Duration.ofHours(1)).build());
-        KeyValue lasting = nc.keyValue("lasting");
-        same(1L, timingOut(lasting, PATIENCE, () -> {}).create("resent", mine));
-        var loser = timingOut(lasting, PATIENCE, () -> lasting.create("lost", theirs));
-        throwsA(JetStreamApiException.class, () -> loser.create("lost", mine));
-
-        buckets.create(KeyValueConfiguration.builder("brief").ttl(Duration.ofMillis(100)).build());
-        KeyValue brief = nc.keyValue("brief");
-        for (String key : List.of("expired", "taken")) {
-            var late = timingOut(brief, Duration.ofMillis(800), () -> {
-                brief.create(key, mine);
-                for (var end = Instant.now().plus(PATIENCE); brief.get(key) != null; ) {
-                    if (Instant.now().isAfter(end)) {
-                        throw new AssertionError("the key does not expire");
-                    }
-                }
-                if (key.equals("taken")) {
-                    brief.create(key, theirs);
-                }
-            });
-            throwsA(InDoubtException.class, () -> late.create(key, mine));
-        }
-        var resumed = calls.withTimeout(Duration.ZERO).keyValue("brief").resumed();
-        throwsA(InDoubtException.class, () -> resumed.create("expired", mine));
-        same(3L, brief.getStatus().getBackingStreamInfo().getStreamState().getLastSequence());
+            case "async" -> how.plain().call(
+                    () -> js.publishAsync(subject, data).get(timeoutMs, TimeUnit.MILLISECONDS))
+                    .getSeqno();
+            default -> how.plain().call(() -> js.publish(subject, data)).getSeqno();
+        };
     }
 
     void everyday(String address, String nowhere) throws Exception {
@@ -217,9 +94,7 @@ class NatsDriver extends Driver {
         inDoubt("ECONNREFUSED", () -> new Socket(refusing.getHost(), refusing.getPort()).close());
         same(1L, streams.getStreamInfo("full").getStreamState().getLastSequence());
         same(1L, bucket.get("key").getRevision());
-        publishes(nc);
-        creates(bucket);
-        createsWithTtl(nc);
+        new NatsCalls(this, address).check();
 
         // By default, jnats cancels the future without saying that there were no responders.
         inDoubt("ECANCELED", () -> nc.request("nobody", x).get());
@@ -238,7 +113,5 @@ class NatsDriver extends Driver {
         nc.close();
         inDoubt("NATS_CONNECTION_CLOSED", pending::get);
         inDoubt("NATS_CONNECTION_CLOSED", () -> hasty.publish("full", x));
-        connection.close();
-        rejected("CLOSED", () -> calls.publish("orders.a", x));
     }
 }

@@ -7,111 +7,104 @@ import java.util.*;
 import org.apache.zookeeper.*;
 import org.apache.zookeeper.KeeperException.*;
 
-/** The ready-made calls on a healthy server, for both clients. */
+/** What the explorer cannot see of the ready-made calls, with a chroot. */
 class ZooKeeperCalls {
-    private static final byte[] MINE = {1};
-    private static final byte[] THEIRS = {2};
+    private static final String CHROOT = "/chroot";
+    private static final byte[] DATA = {1};
     private static final int MAX_SIZE = 0xfffff;
 
-    /** {@code raw} reads the server in another session, where the wrapper's root is {@code at}. */
-    static void check(Driver test, RetryingZooKeeper zk, ZooKeeper raw, String at)
-            throws Exception {
-        badInput(test, zk, raw);
-        test.same("/once", zk.createOnce("/once", MINE));
-        test.same("/once", zk.createOnce("/once", MINE));
-        test.same("/once", zk.resumed().createOnce("/once", MINE));
-        test.throwsA(NodeExistsException.class, () -> zk.createOnce("/once", THEIRS));
-        test.throwsA(NodeExistsException.class, () -> zk.resumed().claim("/once", THEIRS));
-        test.throwsA(NoNodeException.class, () -> zk.createOnce("/absent/once", MINE));
-        raw.setData(at + "/once", THEIRS, -1); // this hides who created it
-        test.throwsA(NodeExistsException.class, () -> zk.createOnce("/once", MINE));
-        test.throwsA(InDoubtException.class, () -> zk.resumed().createOnce("/once", MINE));
+    private final Driver test;
+    /** Another session, without the chroot. */
+    private final ZooKeeper raw;
+    private final Sessions sessions;
+    private final RetryingZooKeeper zk;
 
-        zk.claim("/leader", MINE, EPHEMERAL);
-        zk.claim("/leader", MINE, EPHEMERAL);
-        test.throwsA(NodeExistsException.class, () -> zk.claim("/leader", MINE));
-        raw.create(at + "/former", MINE, OPEN_ACL_UNSAFE, EPHEMERAL);
-        test.throwsA(NodeExistsException.class, () -> zk.claim("/former", MINE, EPHEMERAL));
-        test.throwsA(IllegalArgumentException.class, () -> zk.claim("/a", MINE, CONTAINER));
-
-        zk.withAcl(READ_ACL_UNSAFE).createOnce("/guarded", MINE);
-        test.same(READ_ACL_UNSAFE, raw.getACL(at + "/guarded", null));
-
-        zk.createOnce("/jobs", MINE);
-        String job = zk.createSequentialOnce("/jobs", MINE, "a").orElseThrow();
-        raw.delete(at + job, -1); // as a consumer does
-        test.same(Optional.empty(), zk.resumed().createSequentialOnce("/jobs", MINE, "a"));
-        test.same(List.of(), raw.getChildren(at + "/jobs", false));
-        test.throwsA(InDoubtException.class,
-                () -> zk.resumed().createSequentialOnce("/jobs", MINE));
-        test.throwsA(NoNodeException.class, () -> zk.createSequentialOnce("/absent", MINE));
-
-        String lock = raw.create(at + "/lock-", null, OPEN_ACL_UNSAFE, EPHEMERAL_SEQUENTIAL)
-                .substring(at.length());
-        test.same(1, zk.setLocked(lock, "/jobs", THEIRS).getVersion());
-        test.throwsA(IllegalArgumentException.class, () -> zk.setLocked("/once", "/jobs", MINE));
-        sizeLimit(test, zk, raw, at, lock);
-        raw.delete(at + lock, -1);
-        test.throwsA(NoNodeException.class, () -> zk.setLocked(lock, "/jobs", MINE));
-        test.same(1, raw.exists(at + "/jobs", false).getVersion());
+    ZooKeeperCalls(Driver test, ZooKeeper raw, String address) {
+        this.test = test;
+        this.raw = raw;
+        sessions = new Sessions(address + CHROOT, (int) Driver.PATIENCE.toMillis());
+        zk = RetryingZooKeeper.of(sessions, "/app/receipts").withTimeout(Driver.PATIENCE);
     }
 
-    private static void badInput(Driver test, RetryingZooKeeper zk, ZooKeeper raw)
-            throws Exception {
-        long before = lastTransaction(raw);
+    void check() throws Exception {
+        test.same("/app/receipts", test.fails(NoNodeException.class, () -> create("/a")).getPath());
+        raw.create(CHROOT, null, OPEN_ACL_UNSAFE, PERSISTENT);
+        badInput();
+        resultsAndErrors();
+        forbiddenReceipts();
+        sessions.call().close();
+        test.same(List.of(), raw.getChildren(CHROOT + "/app/receipts", false));
+        sizeLimit();
+    }
+
+    private Optional<String> create(String path) throws Exception {
+        return zk.create(path, DATA, PERSISTENT);
+    }
+
+    private void badInput() throws Exception {
+        long before = lastTransaction();
         for (BadInput bad : BadInput.load(false)) {
-            test.throwsA(IllegalArgumentException.class, () -> call(zk, bad));
-            test.throwsA(InDoubtException.class, () -> call(zk.resumed(), bad));
+            var op = Op.create(bad.text("path", "/valid"), bad.data(), OPEN_ACL_UNSAFE, PERSISTENT);
+            test.throwsA(IllegalArgumentException.class, () -> RetryingZooKeeper
+                    .of(sessions, bad.text("receipts", "/receipts")).multi(List.of(op)));
         }
-        test.same(before + 1, lastTransaction(raw)); // a rejected write would have a number too
+        test.fails(IllegalArgumentException.class, () -> zk.multi(List.of(Op.getData("/"))));
+        test.fails(IllegalArgumentException.class,
+                () -> zk.create("/ttl", DATA, PERSISTENT_WITH_TTL));
+        for (String receipt : List.of("", "/app/receipts/a", "/elsewhere/" + "0".repeat(32))) {
+            var doubt = test.throwsA(InDoubtException.class, () -> zk.settle(receipt));
+            test.same(Optional.of(receipt), doubt.receipt());
+        }
+        test.same(before + 1, lastTransaction()); // a rejected write would have a number too
     }
 
-    private static long lastTransaction(ZooKeeper raw) throws Exception {
+    private long lastTransaction() throws Exception {
         return raw.setData("/", null, -1).getMzxid();
     }
 
-    private static void call(RetryingZooKeeper zk, BadInput bad) throws Exception {
-        String path = bad.text("path", "/valid");
-        switch (bad.call()) {
-            case "create_once" -> zk.createOnce(path, bad.data());
-            case "claim" -> zk.claim(path, bad.data());
-            case "set_locked" -> zk.setLocked("/lock-0000000000", path, bad.data());
-            case "create_sequential_once" ->
-                    zk.createSequentialOnce(path, bad.data(), bad.text("id", "valid"));
-            default -> throw new AssertionError("unknown case: " + bad);
-        }
+    private void resultsAndErrors() throws Exception {
+        test.same(Optional.of("/a"), create("/a"));
+        test.same("/a", test.fails(NodeExistsException.class, () -> create("/a")).getPath());
+        test.fails(NoNodeException.class, () -> create("/absent/a"));
+        test.fails(BadVersionException.class, () -> zk.setData("/a", DATA, 7));
+        test.same(1, zk.setData("/a", null, 0).orElseThrow().getVersion());
+        test.same(Optional.of("/a/0000000000"), zk.create("/a/", DATA, PERSISTENT_SEQUENTIAL));
+        test.fails(NotEmptyException.class, () -> zk.delete("/a", -1));
+        zk.create("/guarded", DATA, List.copyOf(READ_ACL_UNSAFE), PERSISTENT);
+        zk.withAcl(READ_ACL_UNSAFE).create("/guarded-too", DATA, PERSISTENT);
+        test.fails(NoAuthException.class, () -> zk.setData("/guarded", DATA, -1));
+        test.fails(NoAuthException.class, () -> zk.setData("/guarded-too", DATA, -1));
+
+        var ops = List.of(Op.create("/b", DATA, OPEN_ACL_UNSAFE, PERSISTENT), Op.check("/a", 1));
+        test.same(List.of(new OpResult.CreateResult("/b"), new OpResult.CheckResult()),
+                zk.multi(ops).orElseThrow());
+        var bare = test.throwsA(NodeExistsException.class, () -> sessions.call().multi(ops));
+        test.same(bare.getResults(),
+                test.fails(NodeExistsException.class, () -> zk.multi(ops)).getResults());
     }
 
-    private interface Sized {
-        void write(byte[] data) throws Exception;
+    private void forbiddenReceipts() throws Exception {
+        for (String directory : List.of("/guarded", "/guarded/receipts")) {
+            var forbidden = RetryingZooKeeper.of(sessions, directory);
+            var error = test.fails(NoAuthException.class, () -> forbidden.delete("/b", -1));
+            test.same(true, error.getMessage().endsWith(directory));
+        }
+        zk.delete("/b", 0);
     }
 
     /** The largest data that a call accepts is stored and readable. One more byte is too much. */
-    private static void sizeLimit(Driver test, RetryingZooKeeper zk, ZooKeeper raw, String at,
-            String lock) throws Exception {
-        String longPath = "/" + "x".repeat(100);
-        largest(data -> zk.createOnce("/s", data)); // limited by the response to a read
-        raw.getData(at + "/s", false, null);
-        largest(data -> zk.setLocked(lock, "/s", data));
-        raw.getData(at + "/s", false, null);
-        largest(data -> zk.createSequentialOnce("/s", data, "a"));
-        int size = largest(data -> zk.createOnce(longPath, data)); // limited by the request
-        test.throwsA(IllegalArgumentException.class,
-                () -> zk.withMaxRequestSize(100).createOnce("/small", new byte[100]));
+    private void sizeLimit() throws Exception {
+        int size = MAX_SIZE;
+        while (Driver.thrown(setter(zk, size)) instanceof IllegalArgumentException) {
+            size--;
+        }
+        test.same(size, raw.getData(CHROOT + "/a", false, null).length);
         var raised = zk.withMaxRequestSize(MAX_SIZE + 1).withTimeout(Duration.ZERO);
-        test.throwsA(InDoubtException.class, // the server drops the connection
-                () -> raised.createOnce(longPath.replace('x', 'y'), new byte[size + 1]));
-        zk.createOnce("/reconnected", MINE);
+        test.same(false, Driver.thrown(setter(raised, size + 1)) == null); // the server drops it
+        test.same(size, raw.getData(CHROOT + "/a", false, null).length);
     }
 
-    private static int largest(Sized call) throws Exception {
-        for (int size = MAX_SIZE; ; size--) {
-            try {
-                call.write(new byte[size]);
-                return size;
-            } catch (IllegalArgumentException tooLarge) {
-                // Try one byte less.
-            }
-        }
+    private static Retry.Action<Exception> setter(RetryingZooKeeper zk, int size) {
+        return () -> zk.setData("/a", new byte[size], -1);
     }
 }

@@ -3,8 +3,9 @@ import static org.apache.zookeeper.ZooDefs.Ids.*;
 
 import derrno.*;
 import java.time.Duration;
-import java.util.List;
+import java.util.*;
 import org.apache.zookeeper.*;
+import org.apache.zookeeper.data.Stat;
 
 class ZooKeeperDriver extends Driver {
     private Sessions sessions;
@@ -18,25 +19,49 @@ class ZooKeeperDriver extends Driver {
 
     void open(String address, String name, int timeoutMs) throws Exception {
         var opened = sessions = new Sessions(address, timeoutMs);
-        calls = RetryingZooKeeper.of(opened).withTimeout(PATIENCE);
         client = () -> opened.call().close();
         root = "/" + name;
+        calls = RetryingZooKeeper.of(opened, root + "-receipts");
         READ.run(() -> opened.call().exists("/", false));
     }
 
+    /** The client has no lock type, so `locked` checks a node whose name is never reused. */
     void lock() throws Exception {
-        lock = create(root + "/lock/holder-", EPHEMERAL_SEQUENTIAL);
+        lock = create(root + "/lock/" + UUID.randomUUID() + "-holder-", EPHEMERAL_SEQUENTIAL);
     }
 
-    void write(String write, String key, How how) throws Exception {
-        var zk = how.isResumed() ? calls.resumed() : calls;
-        switch (write) {
-            case "recipe" -> zk.createOnce(root + "/" + key, key.getBytes());
-            case "sequential" -> zk.createSequentialOnce(root, key.getBytes(), key);
-            case "locked" -> zk.setLocked(lock, root + "/data", key.getBytes());
-            default -> how.plain().withFacts(Fact.SENT_ONCE)
-                    .run(() -> create(root + "/" + key + "-", PERSISTENT_SEQUENTIAL));
+    Object write(String write, String key, How how) throws Exception {
+        var zk = calls.withTimeout(how.timeout());
+        if (how.doubt() != null) {
+            return settled(zk.settle(how.doubt().receipt().orElseThrow()));
         }
+        String path = root + "/" + key;
+        byte[] data = key.getBytes();
+        int version = (int) how.revision();
+        Op set = Op.setData(root + "/data", data, version);
+        return switch (write) {
+            case "create" -> zk.create(path, data, PERSISTENT).orElse(null);
+            case "ephemeral" -> zk.create(path, data, EPHEMERAL).orElse(null);
+            case "sequential" -> zk.create(path + "-", data, PERSISTENT_SEQUENTIAL).orElse(null);
+            case "update" ->
+                    zk.setData(set.getPath(), data, version).map(Stat::getVersion).orElse(null);
+            case "delete" -> {
+                zk.delete(path, version);
+                yield null;
+            }
+            case "transaction" -> multi(zk, set,
+                    Op.create(path + "-", data, OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL));
+            case "mixed" -> multi(zk, set, Op.create(path, data, OPEN_ACL_UNSAFE, EPHEMERAL));
+            case "locked" -> multi(zk, set, Op.check(lock, -1));
+            default -> how.plain().withFacts(Fact.SENT_ONCE)
+                    .call(() -> create(path + "-", PERSISTENT_SEQUENTIAL));
+        };
+    }
+
+    private static Integer multi(RetryingZooKeeper zk, Op set, Op other) throws Exception {
+        return zk.multi(List.of(set, other))
+                .map(results -> ((OpResult.SetDataResult) results.get(0)).getStat().getVersion())
+                .orElse(null);
     }
 
     private String create(String path, CreateMode mode) throws Exception {
@@ -44,7 +69,7 @@ class ZooKeeperDriver extends Driver {
     }
 
     void everyday(String address, String nowhere) throws Exception {
-        open(address, "", (int) PATIENCE.toMillis());
+        open(address, "everyday", (int) PATIENCE.toMillis());
         ZooKeeper zk = sessions.call();
         create("/p", PERSISTENT);
         create("/p/ephemeral", EPHEMERAL);
@@ -73,16 +98,13 @@ class ZooKeeperDriver extends Driver {
         inDoubt("CONNECTIONLOSS", () -> new ZooKeeper(nowhere, 60_000, e -> {}).delete("/p", -1));
         READ.run(() -> zk.exists("/", false));
 
-        var other = new Sessions(address, (int) PATIENCE.toMillis()).call();
-        READ.run(() -> other.exists("/", false));
-        var fixed = RetryingZooKeeper.of(zk);
-        ZooKeeperCalls.check(this, fixed, other, "");
-        other.close();
-        var down = RetryingZooKeeper.of(new Sessions(nowhere, 60_000)).withTimeout(Duration.ZERO);
-        rejected("CONNECTIONLOSS", () -> down.createOnce("/down", new byte[0]));
+        new ZooKeeperCalls(this, zk, address).check();
+        var down = RetryingZooKeeper.of(new Sessions(nowhere, 60_000), "/receipts");
+        rejected("CONNECTIONLOSS", () -> down.withTimeout(Duration.ZERO).delete("/p", -1));
+        var fixed = RetryingZooKeeper.of(zk, "/receipts");
         zk.close();
-        rejected("SESSIONEXPIRED", () -> fixed.createOnce("/closed", new byte[0]));
-        calls.createOnce("/renewed", new byte[0]);
+        rejected("SESSIONEXPIRED", () -> fixed.create("/closed", null, PERSISTENT));
+        calls.create("/renewed", null, PERSISTENT);
         sessions.call().close();
         inDoubt("SESSIONEXPIRED", () -> zk.setData("/p", null, -1));
     }

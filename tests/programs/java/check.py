@@ -57,6 +57,8 @@ def live(nats, zookeeper):
     for expected in "", *blocks("text"):
         output = subprocess.check_output(jvm.program("curator", "Visits", zookeeper), text=True)
         assert output == expected, output
+    output = subprocess.check_output(jvm.program("curator", "Stock", zookeeper), text=True)
+    assert output == "true false\n", output
 
 
 globals()[sys.argv[1]](*sys.argv[2:])

@@ -12,7 +12,9 @@ fn everyday_errors_are_classified_and_the_guide_runs() {
     let (home, port) = (scratch("java-clients"), free_port());
     let mut nats = Command::new(go_program("nats-server"));
     nats.args(["-js", "-a", "127.0.0.1", "-p", &port.to_string(), "-sd"])
-        .arg(&home);
+        .arg(&home)
+        .arg("-c")
+        .arg(root("tests/programs/java/nats.conf"));
     let _nats = Server::start(&mut nats, &home.join("log"), || is_listening(port));
     let (_zookeeper, zookeeper_port) = zookeeper::server("java-clients", "forceSync=no");
     let mut check = Command::new(python());

@@ -9,14 +9,14 @@ from process import ROOT
 PINS = (ROOT / "tests/setup/java/pom.xml").read_text()
 
 
-def client(name, system, artifact, jars, driver, writes=(), **fields):
+def client(name, system, artifact, jars, driver, writes, **fields):
     return Client(
         name=name,
         language="Java",
         system=system,
         version=re.search(rf">{artifact}</artifactId><version>([\d.]+)", PINS)[1],
         command=lambda directory: jvm.program(jars, driver),
-        writes={"plain": PLAIN, "recipe": RECIPE, **dict(writes)},
+        writes={"plain": PLAIN, **writes},
         **fields,
     )
 
@@ -24,21 +24,23 @@ def client(name, system, artifact, jars, driver, writes=(), **fields):
 CLIENTS = [
     client(
         *("ZooKeeper-Java", "zookeeper", "zookeeper", "zookeeper", "ZooKeeperDriver"),
-        writes={"sequential": RECIPE, "locked": LOCKED},
+        writes={"create": RECIPE, "sequential": RECIPE, "locked": LOCKED},
         hides_unsent=("down",),
     ),
     client(
         *("Curator", "zookeeper", "curator-recipes", "curator", "CuratorDriver"),
-        writes={"background": PLAIN, "sequential": RECIPE, "claim": RECIPE, "locked": LOCKED},
+        writes={"background": PLAIN, "create": RECIPE, "sequential": RECIPE, "locked": LOCKED},
         hides_unsent=("down",),
         requires=Setting("`RetryingCurator.policy`, for plain writes", "plain", "reply_reset"),
     ),
     client(
         *("jnats", "nats", "jnats", "nats", "NatsDriver"),
-        writes={"async": PLAIN, "create": RECIPE},
+        writes={"recipe": RECIPE, "async": PLAIN, "create": RECIPE},
     ),
     client(
-        "fluss-client", "fluss", "fluss-client", "fluss-client", "FlussDriver", has_timeout=False
+        *("fluss-client", "fluss", "fluss-client", "fluss-client", "FlussDriver"),
+        writes={"recipe": RECIPE},
+        has_timeout=False,
     ),
-    client("kafka-clients", "kafka", "kafka_2.13", "kafka", "KafkaDriver"),
+    client("kafka-clients", "kafka", "kafka_2.13", "kafka", "KafkaDriver", {"recipe": RECIPE}),
 ]

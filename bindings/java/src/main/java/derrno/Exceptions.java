@@ -94,8 +94,12 @@ final class Exceptions {
             return outcome == Status.UNRECOGNIZED ? UNREADABLE : outcome;
         }
         Status status = error instanceof Classified ? readLabel(error) : readChain(error);
+        if (NotApplied.marks(error) && innerDoubt(error) == null) {
+            status = status.withFacts(Fact.NOT_SENT);
+        }
         for (Throwable suppressed : error.getSuppressed()) {
-            Status other = suppressed instanceof Stopped ? null : read(suppressed);
+            boolean isNote = suppressed instanceof Stopped || suppressed instanceof NotApplied;
+            Status other = isNote ? null : read(suppressed);
             boolean areUnrecognized = status == Status.UNRECOGNIZED && other == status;
             status = other == null || areUnrecognized ? status : status.joinedWith(other);
         }

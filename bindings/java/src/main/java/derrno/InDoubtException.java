@@ -15,27 +15,29 @@ public final class InDoubtException extends Exception {
     private final transient Status status;
     /** The stop reason and the number of attempts. */
     final Stopped stopped;
-    /** What a later call needs, or null. */
-    private final Resume resume;
+    // A ready-made call sets one of these before the exception leaves it.
+    /** The result of {@link #resume()}, or null. */
+    Resume resume;
+    /** The result of {@link #receipt()}, or null. */
+    String receipt;
 
     /**
      * Creates the outcome of one attempt that is in doubt, for example to test your handler.
      *
      * @param cause the attempt's exception
-     * @param resume the result of {@link #resume}, or null
+     * @param resume the result of {@link #resume()}, or null
      */
     public InDoubtException(Exception cause, Resume resume) {
         this(Derrno.fromError(cause).asOutcome(Doubt.UNKNOWN.bits), 0,
-                new Stopped(StopReason.NOT_IDEMPOTENT, 1), resume, cause);
+                new Stopped(StopReason.NOT_IDEMPOTENT, 1, null), cause);
+        this.resume = resume;
     }
 
-    InDoubtException(Status status, int missingFacts, Stopped stopped, Resume resume,
-            Exception cause) {
+    InDoubtException(Status status, int missingFacts, Stopped stopped, Exception cause) {
         super("in doubt " + stopped.getMessage() + detail(status, cause) + hint(missingFacts),
                 cause);
         this.status = status;
         this.stopped = stopped;
-        this.resume = resume;
     }
 
     private static String detail(Status status, Exception cause) {
@@ -76,9 +78,16 @@ public final class InDoubtException extends Exception {
     public int attempts() { return stopped.attempts; }
 
     /**
-     * Returns what is needed to continue a ready-made call that takes an ID.
+     * Returns what is needed to continue a write to NATS.
      *
-     * @return the ID and when it was first sent, or empty for any other request
+     * @return the argument for the wrapper's {@code resumed}, or empty for any other request
      */
     public Optional<Resume> resume() { return Optional.ofNullable(resume); }
+
+    /**
+     * Returns what is needed to settle a write to ZooKeeper.
+     *
+     * @return the argument for the wrapper's {@code settle}, or empty for any other request
+     */
+    public Optional<String> receipt() { return Optional.ofNullable(receipt); }
 }

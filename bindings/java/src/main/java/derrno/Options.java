@@ -11,28 +11,16 @@ final class Options implements Cloneable {
     /** The shortest default deduplication window, JetStream's. */
     private static final long DEFAULT_WINDOW = 120_000;
 
-    /** Asks the server for its deduplication window. */
-    interface WindowSource {
-        Duration read(Duration timeout) throws Exception;
-    }
-
     long timeout;
     Operation operation;
     int facts;
     long window = UNSTATED;
     boolean isResumed;
     long keyAge = UNSTATED;
-    /** Null if there is none, like the fields below. */
+    /** Null if there is none, like the listener. */
     Function<Exception, Status> classifier;
     BiConsumer<Integer, Exception> onRetry;
-
-    // Only the ready-made calls set the remaining fields.
-    /** Replaces an unstated window. It is only consulted for a write in doubt. */
-    WindowSource windowSource;
-    /** The ID that an outcome in doubt reports. */
-    String id;
-    Resume resume;
-    /** These calls bypass Curator's retry policy, so they need not turn it off. */
+    /** The ready-made calls bypass Curator's retry policy, so they need not turn it off. */
     boolean isReadyMade;
 
     void setTimeout(Duration duration) {

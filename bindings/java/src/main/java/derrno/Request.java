@@ -3,8 +3,6 @@ package derrno;
 import static java.util.Objects.requireNonNull;
 
 import derrno.Safety.Step;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 
@@ -27,16 +25,16 @@ final class Request<T> {
     /** The last attempt's exception and status. */
     private Exception error;
     private Status status = Status.UNRECOGNIZED;
-    /** The last exception of a verification, the window's source or the listener. */
+    /** The last exception of a verification or the listener. */
     private Exception sideError;
+    /** What the last attempt or verification of a ready-made call has thrown, or null. */
+    private Stop stop;
 
     // These times are in milliseconds on the request's clock.
     private long sendAt;
-    private long halfWindow;
-    private boolean mustReadWindow;
+    private final long halfWindow;
     /** When the first attempt that is still in doubt started. */
     private long keySentAt;
-    private long keySentAtWallClock;
 
     Request(Options options, Retry.Attempt<? extends T, ?> attempt,
             Callable<? extends Verification<? extends T>> verify, Backoff clock) {
@@ -46,7 +44,6 @@ final class Request<T> {
         this.clock = clock;
         safety = new Safety(options.operation, options.facts, verify != null, options.isResumed);
         halfWindow = options.halfWindow();
-        mustReadWindow = options.windowSource != null && options.window == Options.UNSTATED;
         keySentAt = -Math.max(0, options.keyAge);
     }
 
@@ -67,6 +64,7 @@ final class Request<T> {
             }
         } catch (InterruptedException interrupt) {
             safety.stop(StopReason.CANCELLED);
+            stop = null;
             if (safety.doubt() == 0) {
                 throw Stopped.note(interrupt, safety.obstacle, attempts);
             }
@@ -78,8 +76,11 @@ final class Request<T> {
         } else if (safety.doubt() == 0) {
             throw (E) Stopped.note(failure(), safety.obstacle, attempts);
         }
-        var doubt = new InDoubtException(status.asOutcome(safety.doubt()), safety.missingFacts(),
-                new Stopped(safety.obstacle, attempts), resume(), error);
+        Stopped stopped = stop == null
+                ? new Stopped(safety.obstacle, attempts, null)
+                : new Stopped(stop.reason, attempts, stop.getMessage());
+        var doubt = new InDoubtException(
+                status.asOutcome(safety.doubt()), safety.missingFacts(), stopped, error);
         if (sideError != null) {
             doubt.addSuppressed(sideError);
         }
@@ -89,8 +90,8 @@ final class Request<T> {
     /** Ends a request that cannot start. An earlier call may have applied a resumed write. */
     static void refuse(Options options, RuntimeException mistake) throws InDoubtException {
         if (options.isResumed && !options.operation.is(Operation.READ)) {
-            var stopped = new Stopped(StopReason.INVALID_OPTIONS, 0);
-            throw new InDoubtException(Status.UNRECOGNIZED, 0, stopped, options.resume, mistake);
+            var stopped = new Stopped(StopReason.INVALID_OPTIONS, 0, null);
+            throw new InDoubtException(Status.UNRECOGNIZED, 0, stopped, mistake);
         }
         throw Stopped.note(mistake, StopReason.INVALID_OPTIONS, 0);
     }
@@ -104,12 +105,6 @@ final class Request<T> {
                 : new IllegalStateException("the write was not applied, and its key is too old");
     }
 
-    private Resume resume() {
-        return options.resume != null || options.id == null
-                ? options.resume
-                : new Resume(options.id, Instant.ofEpochMilli(keySentAtWallClock));
-    }
-
     /** Returns false if it has waited or changed the step, so that everything is checked again. */
     private boolean isTimeToSend() throws InterruptedException {
         long now = clock.elapsed();
@@ -118,8 +113,6 @@ final class Request<T> {
                 safety.step == Step.SEND && safety.doubt() != 0 && halfWindow != Options.FOREVER;
         if (attempts > 0 && start >= options.timeout) {
             safety.deadline();
-        } else if (keyMustBeKnown && mustReadWindow) {
-            readWindow(Math.max(0, options.timeout - now));
         } else if (keyMustBeKnown && start - halfWindow >= keySentAt) {
             safety.outOfAttempts(StopReason.DEDUP_WINDOW);
         } else if (start > now) {
@@ -128,18 +121,6 @@ final class Request<T> {
             return true;
         }
         return false;
-    }
-
-    private void readWindow(long timeout) throws InterruptedException {
-        mustReadWindow = false;
-        try {
-            long window = Retry.millis(options.windowSource.read(Duration.ofMillis(timeout)));
-            halfWindow = window == Options.FOREVER ? window : window / 2;
-        } catch (Exception thrown) {
-            checkInterrupt(thrown);
-            sideError = thrown;
-            safety.outOfAttempts(StopReason.NOT_IDEMPOTENT);
-        }
     }
 
     /** Tells the listener about a resend, and returns whether the request goes on. */
@@ -151,6 +132,7 @@ final class Request<T> {
             return true;
         } catch (RuntimeException bug) { // letting it escape would report the request as failed
             sideError = bug;
+            stop = null;
             safety.stop(StopReason.MISUSE);
             return false;
         }
@@ -162,10 +144,10 @@ final class Request<T> {
             continuations = 0;
             if (safety.doubt() == 0) {
                 keySentAt = clock.elapsed();
-                keySentAtWallClock = System.currentTimeMillis();
             }
         }
         boolean isRead = options.operation.is(Operation.READ);
+        stop = null;
         try {
             T result = isRead || options.isReadyMade ? attempt.call() : RunningWrites.run(attempt);
             if (!(result instanceof Future)) {
@@ -175,6 +157,15 @@ final class Request<T> {
             }
             error = new IllegalArgumentException("the attempt must wait for its Future");
             status = Status.UNRECOGNIZED;
+        } catch (Stop thrown) {
+            stop = thrown;
+            if (stop.failure == null) {
+                attempts--;
+                safety.stop(stop.reason);
+                return;
+            }
+            error = stop.failure;
+            status = Exceptions.classify(error).withFacts(Fact.NOT_SENT);
         } catch (Exception thrown) {
             error = thrown;
             status = Exceptions.classify(thrown, options.classifier);
@@ -206,6 +197,9 @@ final class Request<T> {
                 var result = requireNonNull(verify.call(), "verify returned null");
                 value = result.value;
                 safety.verified(result.answer);
+            } catch (Stop thrown) {
+                stop = thrown;
+                safety.stop(stop.reason);
             } catch (Exception thrown) {
                 checkInterrupt(thrown);
                 sideError = thrown;

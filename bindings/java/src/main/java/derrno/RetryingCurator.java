@@ -2,22 +2,42 @@ package derrno;
 
 import static java.util.Objects.requireNonNull;
 
+import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.RetryLoop;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.RetrySleeper;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.api.transaction.CuratorOp;
+import org.apache.curator.framework.api.transaction.CuratorTransactionResult;
+import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.schema.Schema;
+import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.SetDataRequest;
 
-/** Exactly-once writes with Curator, and a retry policy for using Curator inside {@link Retry}. */
-public final class RetryingCurator {
-    private RetryingCurator() {}
+/**
+ * Writes to ZooKeeper exactly once, with Curator. {@link RetryingZooKeeper} describes the receipts
+ * and the outcomes. This class also has a retry policy for using Curator inside {@link Retry}.
+ */
+public final class RetryingCurator extends ZooKeeperWrites<RetryingCurator> {
+    private final CuratorFramework curator;
+
+    private RetryingCurator(CuratorFramework curator, Receipts receipts) {
+        super(receipts);
+        this.curator = curator;
+    }
 
     /**
      * Wraps a client, with a timeout of 30 seconds. The calls work with any retry policy, because
@@ -25,10 +45,78 @@ public final class RetryingCurator {
      * continue in a new session.
      *
      * @param curator a client that has been started, and remains yours to use and to close
+     * @param receipts the directory for receipts, within the client's namespace
      * @return the wrapper
+     * @throws IllegalArgumentException if {@code receipts} is not an absolute path below the root
      */
-    public static RetryingZooKeeper of(CuratorFramework curator) {
-        return RetryingZooKeeper.of(new Client(curator), true);
+    public static RetryingCurator of(CuratorFramework curator, String receipts) {
+        return new RetryingCurator(curator, new Receipts(new Client(curator), receipts));
+    }
+
+    /**
+     * Applies a transaction exactly once.
+     *
+     * @param operations operations from the same client's {@code transactionOp()}
+     * @return their results, or empty if the response was lost
+     * @throws KeeperException if none was applied; {@code getResults()} shows which one failed
+     * @throws InDoubtException if they may have been applied, or as {@link RetryingZooKeeper#multi}
+     *     describes for ephemeral nodes
+     * @throws InterruptedException if the thread was interrupted, and none was applied
+     */
+    public Optional<List<CuratorTransactionResult>> multi(List<CuratorOp> operations)
+            throws KeeperException, InDoubtException, InterruptedException {
+        return receipts.commit(null, () -> {
+            var ops = new ArrayList<Op>();
+            operations.forEach(operation -> ops.add(validated(operation)));
+            return ops;
+        }).map(results -> {
+            var converted = new ArrayList<CuratorTransactionResult>();
+            for (OpResult result : results) {
+                converted.add(convert(operations.get(converted.size()), result));
+            }
+            return converted;
+        });
+    }
+
+    /**
+     * Makes writes depend on a mutex that this thread has acquired. A client can lose its lock
+     * without noticing, so the server checks the lock in the same transaction as each write.
+     *
+     * @param mutex a mutex of the same client
+     * @return a copy that any thread can use. Once the lock has been released or lost, its writes
+     *     throw a {@code NoNodeException} for the lock's node, even if the lock is acquired again.
+     * @throws IllegalStateException if this thread has not acquired the mutex
+     */
+    public RetryingCurator withLock(InterProcessMutex mutex) {
+        String node;
+        try { // Curator reveals the node only to subclasses.
+            Method getLockPath = InterProcessMutex.class.getDeclaredMethod("getLockPath");
+            getLockPath.setAccessible(true);
+            node = (String) getLockPath.invoke(requireNonNull(mutex, "mutex"));
+        } catch (ReflectiveOperationException curatorHasChanged) {
+            throw new UnsupportedOperationException(curatorHasChanged);
+        }
+        if (node == null) {
+            throw new IllegalStateException("this thread has not acquired the mutex");
+        }
+        return copy(receipts.withLock(node));
+    }
+
+    /**
+     * Makes writes depend on the current term of a leader, as {@link #withLock(InterProcessMutex)}
+     * does for a mutex. Call it before you read what the writes are based on.
+     *
+     * @param latch a latch of the same client
+     * @return a copy whose writes fail once this term has ended, even if the latch leads again
+     * @throws KeeperException.NoNodeException if the latch does not have the leadership
+     */
+    public RetryingCurator withLock(LeaderLatch latch) throws KeeperException.NoNodeException {
+        if (!latch.hasLeadership()) {
+            throw Receipts.lostLock(latch.getLastPathIsLeader());
+        }
+        // By now, getOurPath() could name a node that only waits. This one has led, so it leads for
+        // as long as it exists.
+        return copy(receipts.withLock(latch.getLastPathIsLeader()));
     }
 
     /**
@@ -66,73 +154,88 @@ public final class RetryingCurator {
         };
     }
 
-    /** Curator's mutex, which also reveals its node, for {@link RetryingZooKeeper#setLocked}. */
-    public static final class Mutex extends InterProcessMutex {
-        /**
-         * Creates a mutex that is not yet acquired.
-         *
-         * @param curator the client
-         * @param path the lock's directory
-         */
-        public Mutex(CuratorFramework curator, String path) {
-            super(curator, path);
-        }
-
-        /**
-         * Returns the node with which this thread acquired the lock.
-         *
-         * @return its path; the node is gone if the session has since expired
-         * @throws IllegalStateException if this thread has not acquired the lock
-         */
-        public String node() {
-            String node = getLockPath();
-            if (node == null) {
-                throw new IllegalStateException("this thread has not acquired the lock");
-            }
-            return node;
-        }
+    @Override
+    RetryingCurator copy(Receipts newReceipts) {
+        return new RetryingCurator(curator, newReceipts);
     }
 
-    private static final class Client extends RetryingZooKeeper.Client {
+    /** Applies the schemas, as Curator does for a transaction. */
+    private Op validated(CuratorOp operation) {
+        Schema schema = curator.getSchemaSet().getSchema(operation.getTypeAndPath().getForPath());
+        Op op = operation.get();
+        Record request = op.toRequestRecord();
+        if (request instanceof CreateRequest) {
+            var create = (CreateRequest) request;
+            CreateMode mode = Receipts.mode(op);
+            schema.validateCreate(mode, op.getPath(), create.getData(), create.getAcl());
+        } else if (request instanceof SetDataRequest) {
+            schema.validateGeneral(op.getPath(), ((SetDataRequest) request).getData(), null);
+        } else if (request instanceof DeleteRequest) {
+            schema.validateDelete(op.getPath());
+        }
+        return op;
+    }
+
+    private static CuratorTransactionResult convert(CuratorOp operation, OpResult result) {
+        var asked = operation.getTypeAndPath();
+        return new CuratorTransactionResult(asked.getType(), asked.getForPath(),
+                result instanceof OpResult.CreateResult ? pathOf(result) : null,
+                result instanceof OpResult.SetDataResult ? statOf(result) : null);
+    }
+
+    /** Builds each operation as Curator does outside a transaction. */
+    private static final class Client extends Receipts.Client {
         private final CuratorFramework curator;
+        private final CuratorZookeeperClient connection;
 
         Client(CuratorFramework curator) {
-            super(curator.getZookeeperClient()::getZooKeeper);
+            super(curator.getZookeeperClient()::getZooKeeper, true, curator.getNamespace());
             this.curator = curator;
+            connection = curator.getZookeeperClient();
+        }
+
+        @Override
+        boolean knowsOfOutage() {
+            return !connection.isConnected();
+        }
+
+        @Override
+        List<ACL> defaultAcl(String fullPath) throws Exception {
+            return request(fullPath, new byte[0]).getAcl();
         }
 
         @Override
         Op create(String path, byte[] data, List<ACL> acl, CreateMode mode) throws Exception {
-            var request = request(curator, path, data);
-            // Outside a transaction, Curator gives its ACL provider the path with the namespace.
-            List<ACL> effective = acl != null || curator.getNamespace().isEmpty()
-                    ? acl
-                    : request(curator.usingNamespace(null), request.getPath(), data).getAcl();
-            effective = effective == null ? request.getAcl() : effective;
-            curator.getSchemaSet().getSchema(path).validateCreate(mode, path, data, effective);
-            return Op.create(request.getPath(), request.getData(), effective, mode);
-        }
-
-        private static CreateRequest request(CuratorFramework curator, String path, byte[] data)
-                throws Exception {
-            Op op = curator.transactionOp().create().forPath(path, data).get();
-            return (CreateRequest) op.toRequestRecord();
+            PathUtils.validatePath(path, mode.isSequential());
+            byte[] stored = request(path, data).getData();
+            Op op = super.create(path, stored, acl, mode);
+            List<ACL> effective = ((CreateRequest) op.toRequestRecord()).getAcl();
+            curator.getSchemaSet().getSchema(path).validateCreate(mode, path, stored, effective);
+            return op;
         }
 
         @Override
-        Op setData(String path, byte[] data) throws Exception {
+        Op setData(String path, byte[] data, int version) throws Exception {
             curator.getSchemaSet().getSchema(path).validateGeneral(path, data, null);
-            return curator.transactionOp().setData().forPath(path, data).get();
+            return super.setData(path, request(path, data).getData(), version);
         }
 
         @Override
-        Op check(String path) throws Exception {
-            return curator.transactionOp().check().forPath(path).get();
+        Op delete(String path, int version) {
+            curator.getSchemaSet().getSchema(path).validateDelete(path);
+            return super.delete(path, version);
         }
 
-        @Override
-        byte[] read(ZooKeeper handle, String path, Stat stat) throws Exception {
-            return curator.getData().storingStatIn(stat).forPath(path);
+        /**
+         * Returns a request only for its compressed data and its ACL. With a namespace, Curator
+         * would first create that node, and block during an outage.
+         */
+        private CreateRequest request(String path, byte[] data) throws Exception {
+            // The path of a sequential node may end with a slash, except in a transaction.
+            boolean hasSlash = path.length() > 1 && path.endsWith("/");
+            String node = hasSlash ? path.substring(0, path.length() - 1) : path;
+            Op op = curator.usingNamespace(null).transactionOp().create().forPath(node, data).get();
+            return (CreateRequest) op.toRequestRecord();
         }
     }
 }

@@ -1,19 +1,19 @@
 package derrno;
 
+import static io.nats.client.support.NatsJetStreamConstants.MSG_ID_HDR;
 import static java.util.Objects.requireNonNull;
 
 import io.nats.client.Connection;
-import io.nats.client.JetStream;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamOptions;
-import io.nats.client.KeyValueOptions;
+import io.nats.client.Message;
 import io.nats.client.PublishOptions;
 import io.nats.client.api.PublishAck;
+import io.nats.client.impl.Headers;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.UUID;
+import java.util.HashSet;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 
 /**
@@ -24,35 +24,16 @@ import java.util.function.BiConsumer;
  * IllegalArgumentException} before anything is sent, except that a resumed call stays in doubt.
  */
 public final class RetryingJetStream {
-    /** The time for which a clock may appear to stand still, or a stored time may be rounded. */
-    private static final Duration CLOCK_RESOLUTION = Duration.ofMillis(16);
-
-    /** Nothing is sent while the client reconnects. */
-    private static final class NotConnected extends IOException implements Classified {
-        private static final long serialVersionUID = 1;
-
-        private final Kind kind;
-
-        NotConnected(Connection.Status state) {
-            super("nothing was sent, because the connection's status is " + state.name());
-            kind = state == Connection.Status.CLOSED ? Kind.CLOSED : Kind.UNAVAILABLE;
-        }
-
-        @Override
-        public Status status() { return Status.of(kind).withFacts(Fact.NOT_SENT); }
-    }
-
-    private final Connection connection;
-    private final JetStreamOptions options;
-    private final JetStream js;
+    private final Link link;
+    private final Windows windows;
     private final Retry settings;
+    private final Resume resume;
 
-    private RetryingJetStream(Connection connection, JetStreamOptions options, JetStream js,
-            Retry settings) {
-        this.connection = connection;
-        this.options = options;
-        this.js = js;
+    private RetryingJetStream(Link link, Windows windows, Retry settings, Resume resume) {
+        this.link = link;
+        this.windows = windows;
         this.settings = settings;
+        this.resume = resume;
     }
 
     /**
@@ -78,9 +59,8 @@ public final class RetryingJetStream {
     public static RetryingJetStream of(Connection connection, JetStreamOptions options)
             throws IOException {
         Calls.require(!options.isPublishNoAck(), "a publish must wait for its acknowledgment");
-        JetStream js = connection.jetStream(options);
-        Retry settings = Calls.as(Calls.DEFAULTS, Operation.UNIQUE);
-        return new RetryingJetStream(connection, options, js, settings);
+        var link = new Link(connection, options);
+        return new RetryingJetStream(link, new Windows(link), Calls.DEFAULTS, null);
     }
 
     /**
@@ -95,7 +75,8 @@ public final class RetryingJetStream {
 
     /**
      * States facts about the deployment. Without {@link Fact#UNREPLICATED}, most of a stream's
-     * rejections are in doubt, because another server may have stored the message.
+     * rejections are in doubt, because another server may have stored the message. A conflict in a
+     * bucket needs no fact.
      *
      * @param facts what is true of every call
      * @return a copy with these facts and the earlier ones
@@ -112,6 +93,7 @@ public final class RetryingJetStream {
      * @return a copy with this window
      */
     public RetryingJetStream withDedupWindow(Duration window) {
+        Calls.require(Retry.millis(window) > 0, "the window must be at least 1 ms");
         return with(settings.withDedupWindow(window));
     }
 
@@ -126,41 +108,140 @@ public final class RetryingJetStream {
     }
 
     /**
+     * Continues a publish that ended in doubt. Repeat it on the result, with the same arguments.
+     * Nothing is sent after half of the window, or if the time of the first send is in the future.
+     * Any failure is in doubt, because the earlier call may have stored the message.
+     *
+     * @param earlier the result of {@link InDoubtException#resume()}
+     * @return a copy for that one message, and for no other
+     */
+    public RetryingJetStream resumed(Resume earlier) {
+        return new RetryingJetStream(link, windows, settings, requireNonNull(earlier, "earlier"));
+    }
+
+    /**
      * Opens a key-value bucket.
      *
      * @param bucket the name of a bucket that exists
-     * @return a wrapper with this one's timeout, facts and listener
+     * @return a wrapper with this one's settings, except for the window
      * @throws IOException if the bucket is missing, or JetStream does not respond
      * @throws InterruptedException if the thread was interrupted
      */
     public RetryingKeyValue keyValue(String bucket) throws IOException, InterruptedException {
-        var bucketOptions = KeyValueOptions.builder(options).build();
-        var client = Calls.read(Duration.ofMillis(settings.options.timeout), () -> {
-            requireConnected(connection);
-            return connection.keyValue(bucket, bucketOptions);
-        });
-        return new RetryingKeyValue(connection, options, client, settings);
+        Retry reading = Retry.of(Duration.ofMillis(settings.options.timeout), Operation.READ);
+        try {
+            return reading.call(() -> RetryingKeyValue.open(link, bucket, settings, resume));
+        } catch (InDoubtException impossible) {
+            throw new AssertionError(impossible);
+        }
     }
 
     /**
-     * Publishes a message under a random ID, as {@link #publish(String, byte[], String)} does.
+     * Like {@link #publish(String, Headers, byte[], PublishOptions)}, with a random ID.
      *
      * @param subject a subject of a stream, without wildcards
-     * @param data the payload
+     * @param data the payload, or null
      * @return the stream's acknowledgment
      * @throws IOException if the message was not stored, and no stream responded
      * @throws JetStreamApiException if the stream rejected it
-     * @throws InDoubtException if it may be stored; the exception has what is needed to resume
+     * @throws InDoubtException if it may be stored
      * @throws InterruptedException if the thread was interrupted, and nothing was stored
      */
     public PublishAck publish(String subject, byte[] data)
             throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
-        return publish(subject, data, UUID.randomUUID().toString());
+        return publish(subject, null, data, null);
+    }
+
+    /**
+     * Like {@link #publish(String, Headers, byte[], PublishOptions)}, with an ID of yours.
+     *
+     * @param subject a subject of a stream, without wildcards
+     * @param data the payload, or null
+     * @param id identifies the message within its stream
+     * @return the stream's acknowledgment
+     * @throws IOException if the message was not stored, and no stream responded
+     * @throws JetStreamApiException if the stream rejected it
+     * @throws InDoubtException if it may be stored
+     * @throws InterruptedException if the thread was interrupted, and nothing was stored
+     */
+    public PublishAck publish(String subject, byte[] data, String id)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        return new Publication(subject, null, data, null).run(requireNonNull(id, "id"));
+    }
+
+    /**
+     * Like {@link #publish(String, Headers, byte[], PublishOptions)}, without options.
+     *
+     * @param subject a subject of a stream, without wildcards
+     * @param headers the headers, or null
+     * @param data the payload, or null
+     * @return the stream's acknowledgment
+     * @throws IOException if the message was not stored, and no stream responded
+     * @throws JetStreamApiException if the stream rejected it
+     * @throws InDoubtException if it may be stored
+     * @throws InterruptedException if the thread was interrupted, and nothing was stored
+     */
+    public PublishAck publish(String subject, Headers headers, byte[] data)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        return publish(subject, headers, data, null);
+    }
+
+    /**
+     * Like {@link #publish(String, Headers, byte[], PublishOptions)}, without headers.
+     *
+     * @param subject a subject of a stream, without wildcards
+     * @param data the payload, or null
+     * @param options the options, or null
+     * @return the stream's acknowledgment
+     * @throws IOException if the message was not stored, and no stream responded
+     * @throws JetStreamApiException if the stream rejected it
+     * @throws InDoubtException if it may be stored
+     * @throws InterruptedException if the thread was interrupted, and nothing was stored
+     */
+    public PublishAck publish(String subject, byte[] data, PublishOptions options)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        return publish(subject, null, data, options);
+    }
+
+    /**
+     * Like {@link #publish(String, Headers, byte[], PublishOptions)}, for a message.
+     *
+     * @param message the subject, headers and payload
+     * @return the stream's acknowledgment
+     * @throws IOException if the message was not stored, and no stream responded
+     * @throws JetStreamApiException if the stream rejected it
+     * @throws InDoubtException if it may be stored
+     * @throws InterruptedException if the thread was interrupted, and nothing was stored
+     */
+    public PublishAck publish(Message message)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        return publish(message, null);
+    }
+
+    /**
+     * Like {@link #publish(String, Headers, byte[], PublishOptions)}, for a message.
+     *
+     * @param message the subject, headers and payload
+     * @param options the options, or null
+     * @return the stream's acknowledgment
+     * @throws IOException if the message was not stored, and no stream responded
+     * @throws JetStreamApiException if the stream rejected it
+     * @throws InDoubtException if it may be stored
+     * @throws InterruptedException if the thread was interrupted, and nothing was stored
+     */
+    public PublishAck publish(Message message, PublishOptions options)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        return publish(message.getSubject(), message.getHeaders(), message.getData(), options);
     }
 
     /**
      * Publishes a message exactly once. The stream drops a second copy of an ID within its {@code
-     * duplicate_window}, so a message in doubt is resent during the first half of that time.
+     * duplicate_window}, so a message in doubt is resent during the first half of that time. The
+     * acknowledgment may be that of a duplicate.
+     *
+     * <p>The ID comes from the options or the header {@code Nats-Msg-Id}, or else is random. It
+     * must be printable ASCII without spaces, and two different IDs are an error. Your headers are
+     * not modified.
      *
      * <p>A message can still be stored twice in two cases. After a restart, a work-queue or
      * interest stream has forgotten the IDs of the messages that were removed. And a copy that is
@@ -168,84 +249,86 @@ public final class RetryingJetStream {
      * window.
      *
      * @param subject a subject of a stream, without wildcards
-     * @param data the payload
-     * @param id identifies the message within its stream: printable ASCII without spaces
-     * @return the stream's acknowledgment, which may be that of a duplicate
+     * @param headers the headers, or null
+     * @param data the payload, or null
+     * @param options the options, or null
+     * @return the stream's acknowledgment
      * @throws IOException if the message was not stored, and no stream responded
      * @throws JetStreamApiException if the stream rejected it
-     * @throws InDoubtException if it may be stored; the exception has what is needed to resume
+     * @throws InDoubtException if it may be stored
      * @throws InterruptedException if the thread was interrupted, and nothing was stored
      */
-    public PublishAck publish(String subject, byte[] data, String id)
+    public PublishAck publish(String subject, Headers headers, byte[] data, PublishOptions options)
             throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
-        return publish(settings, subject, data, id);
-    }
-
-    /**
-     * Continues a publish that ended in doubt. Nothing is sent after half of the window, or if the
-     * time of the first send is in the future.
-     *
-     * @param subject the same subject
-     * @param data the same payload
-     * @param resume the result of {@link InDoubtException#resume}
-     * @return the stream's acknowledgment, which may be that of a duplicate
-     * @throws InDoubtException after any failure, because the earlier call may have stored it
-     * @throws InterruptedException never, because an interrupt also leaves the message in doubt
-     */
-    public PublishAck publish(String subject, byte[] data, Resume resume)
-            throws InDoubtException, InterruptedException {
-        Duration age = Duration.between(resume.firstSent(), Instant.now());
-        boolean isNow = age.isNegative() && !age.plus(CLOCK_RESOLUTION).isNegative();
-        Retry resumed = settings.resumed(isNow ? Duration.ZERO : age);
-        return publish(resumed.with(copy -> copy.resume = resume), subject, data, resume.id());
-    }
-
-    private PublishAck publish(Retry retry, String subject, byte[] data, String id)
-            throws InDoubtException, InterruptedException {
-        PublishOptions withId = Calls.prepare(retry, () -> {
-            requireLiteral(subject, "subject");
-            requireNonNull(data, "data");
-            Calls.requireSafeId(id);
-            return PublishOptions.builder().messageId(id).build();
-        });
-        Retry keyed = retry.with(copy -> {
-            copy.id = id;
-            copy.windowSource = timeout -> Calls.read(timeout, () -> window(subject));
-        });
-        return Calls.run(keyed, () -> {
-            requireConnected(connection);
-            return js.publish(subject, data, withId);
-        }, null);
-    }
-
-    private Duration window(String subject) throws IOException, JetStreamApiException {
-        requireConnected(connection);
-        var streams = connection.jetStreamManagement(options);
-        List<String> names = streams.getStreamNames(subject);
-        if (names.size() != 1) {
-            throw new IOException("the window is unknown: " + subject + " is in " + names);
-        }
-        var window = streams.getStreamInfo(names.get(0)).getConfiguration().getDuplicateWindow();
-        return window == null ? Duration.ZERO : window;
-    }
-
-    /** A copy in the client's reconnect buffer could arrive after the server has forgotten it. */
-    static void requireConnected(Connection connection) throws IOException {
-        Connection.Status state = connection.getStatus();
-        if (state != Connection.Status.CONNECTED) {
-            throw new NotConnected(state);
-        }
-    }
-
-    static void requireLiteral(String subject, String name) {
-        boolean isValid = requireNonNull(subject, name).chars().allMatch(c -> c > ' ');
-        for (String token : subject.split("\\.", -1)) {
-            isValid &= !token.isEmpty() && !token.equals("*") && !token.equals(">");
-        }
-        Calls.require(isValid, "the " + name + " has an empty token, a wildcard or whitespace");
+        return new Publication(subject, headers, data, options).run(null);
     }
 
     private RetryingJetStream with(Retry newSettings) {
-        return new RetryingJetStream(connection, options, js, newSettings);
+        return new RetryingJetStream(link, windows, newSettings, resume);
+    }
+
+    /** One call of {@code publish}. */
+    private final class Publication extends Copies {
+        private final long began = System.nanoTime();
+        private final String subject;
+        private final Headers headers;
+        private final byte[] data;
+        private final PublishOptions options;
+        /** Null until it has been looked up. */
+        private Duration window;
+
+        Publication(String subject, Headers headers, byte[] data, PublishOptions options) {
+            super(RetryingJetStream.this.link, settings, resume);
+            this.subject = subject;
+            this.headers = new Headers(headers);
+            this.data = data;
+            this.options = options;
+            long stated = settings.options.window;
+            if (stated != Options.UNSTATED) {
+                window = stated == Options.FOREVER ? FOREVER : Duration.ofMillis(stated);
+            }
+        }
+
+        PublishAck run(String givenId) throws InDoubtException, InterruptedException {
+            try {
+                Calls.prepare(retry, () -> {
+                    Link.requireLiteral(subject, "subject");
+                    Calls.require(resumed == null || resumed.revision().isEmpty(),
+                            "the earlier call wrote to a bucket");
+                    link.requireFits(headers.put(MSG_ID_HDR, agreedId(givenId)), data);
+                    return null;
+                });
+                return Calls.run(retry, this::send, null);
+            } catch (InDoubtException doubt) {
+                throw resumable(doubt, headers.getFirst(MSG_ID_HDR), OptionalLong.empty());
+            }
+        }
+
+        private String agreedId(String givenId) {
+            var ids = new HashSet<String>();
+            ids.add(givenId);
+            ids.add(resumed == null ? null : resumed.id());
+            ids.add(options == null ? null : options.getMessageId());
+            if (headers.containsKey(MSG_ID_HDR)) {
+                ids.addAll(headers.get(MSG_ID_HDR));
+            }
+            ids.remove(null);
+            if (ids.size() > 1) {
+                throw new IllegalArgumentException("the message has several IDs: " + ids);
+            }
+            return checkedId(ids.isEmpty() ? null : ids.iterator().next());
+        }
+
+        private PublishAck send()
+                throws IOException, JetStreamApiException, Stop, InterruptedException {
+            if (areInDoubt()) { // A healthy publish does not need the window.
+                link.requireConnected();
+                window = window == null ? windows.find(subject, began) : window;
+                if (haveUsedHalfOf(window)) {
+                    throw new Stop(StopReason.DEDUP_WINDOW, "the stream may have forgotten the ID");
+                }
+            }
+            return publish(subject, headers, data, options);
+        }
     }
 }

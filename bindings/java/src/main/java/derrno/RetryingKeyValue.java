@@ -1,187 +1,383 @@
 package derrno;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.nats.client.support.NatsJetStreamConstants.EXPECTED_LAST_SUB_SEQ_HDR;
+import static io.nats.client.support.NatsJetStreamConstants.MSG_ID_HDR;
+import static io.nats.client.support.NatsJetStreamConstants.MSG_TTL_HDR;
+import static io.nats.client.support.NatsKeyValueUtil.getDeleteHeaders;
+import static io.nats.client.support.NatsKeyValueUtil.getNatsMarkerReasonHeader;
+import static io.nats.client.support.NatsKeyValueUtil.getOperation;
+import static io.nats.client.support.NatsKeyValueUtil.toKeyPrefix;
+import static io.nats.client.support.NatsKeyValueUtil.toStreamName;
+import static io.nats.client.support.NatsKeyValueUtil.trimPrefix;
+import static java.util.Objects.requireNonNull;
 
-import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
-import io.nats.client.JetStreamOptions;
-import io.nats.client.KeyValue;
-import io.nats.client.Message;
-import io.nats.client.api.KeyValueEntry;
+import io.nats.client.MessageTtl;
 import io.nats.client.api.KeyValueOperation;
 import io.nats.client.api.MessageInfo;
-import io.nats.client.impl.NatsMessage;
+import io.nats.client.api.Mirror;
+import io.nats.client.api.StreamConfiguration;
+import io.nats.client.impl.Headers;
 import io.nats.client.support.Validator;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
+import java.time.format.DateTimeParseException;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Creates keys in a NATS bucket exactly once. {@link RetryingJetStream#keyValue} returns one, and
- * describes the outcomes.
+ * Creates, updates and deletes keys in a NATS bucket exactly once. {@link
+ * RetryingJetStream#keyValue} returns one, and that class describes the outcomes. Read with the
+ * client's own {@code KeyValue}.
+ *
+ * <p>Each write carries a random ID. A conflict throws the client's own {@link
+ * JetStreamApiException} with the API error code 10071, even in a cluster. After a lost reply, a
+ * call resends its write, and then reads the key. It ends in doubt if a later write has hidden the
+ * answer, or if an outage outlasts the timeout.
+ *
+ * <p>A key that is removed without a marker during a call, as by a purge of the stream, looks as if
+ * it had never been created.
  */
 public final class RetryingKeyValue {
-    private static final String EXPECTED_REVISION = "Nats-Expected-Last-Subject-Sequence";
+    private static final int BAD_REQUEST = 400;
     private static final int NO_MESSAGE_FOUND = 10037;
-    private static final int WRONG_LAST_SEQUENCE = 10071;
-    private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
+    private static final int WRONG_REVISION = 10071;
+    private static final int WRITE_IN_PROGRESS = 10164;
+    private static final long UNKNOWN = -1;
+    private static final Pattern NAMED_REVISION = Pattern.compile("\\b\\d{1,18}$");
+    /** The server rejects a shorter TTL. */
+    private static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
 
-    /** jnats returns null for a request that times out or has no responders. */
-    private static final class NoResponse extends IOException implements Classified {
-        private static final long serialVersionUID = 1;
+    /** A bucket's subjects, which the client's own {@code KeyValue} derives in the same way. */
+    private static final class Bucket {
+        final Link link;
+        final String stream;
+        final String readPrefix;
+        final String writePrefix;
 
-        NoResponse() { super("the bucket's leader did not respond to a read"); }
-
-        @Override
-        public Status status() { return Status.of(Kind.UNAVAILABLE); }
+        Bucket(Link link, String name) throws IOException {
+            this.link = link;
+            stream = toStreamName(Validator.validateBucketName(name, true));
+            Mirror mirror;
+            try {
+                mirror = link.configuration(stream).getMirror();
+            } catch (JetStreamApiException missing) {
+                throw new IOException(missing);
+            }
+            if (mirror == null) {
+                readPrefix = toKeyPrefix(name);
+                boolean isLocal = link.options.isDefaultPrefix();
+                writePrefix = isLocal ? readPrefix : link.options.getPrefix() + readPrefix;
+            } else {
+                String origin = toKeyPrefix(trimPrefix(mirror.getName()));
+                String api = mirror.getExternal() == null ? null : mirror.getExternal().getApi();
+                readPrefix = api == null ? toKeyPrefix(name) : origin;
+                writePrefix = api == null ? origin : api + "." + origin;
+            }
+        }
     }
 
-    /** The rejection that the server would send, for a key that the first read finds taken. */
-    private static final class Taken extends JetStreamApiException implements Classified {
-        private static final long serialVersionUID = 1;
+    private final Bucket bucket;
+    private final Retry settings;
+    private final Resume resume;
 
-        Taken(long revision) { super(rejection(revision).getErrorObject()); }
-
-        /** jnats creates its errors only from responses. */
-        private static MessageInfo rejection(long revision) {
-            String json = "{\"error\":{\"code\":400,\"err_code\":" + WRONG_LAST_SEQUENCE
-                    + ",\"description\":\"wrong last sequence: " + revision + "\"}}";
-            return new MessageInfo(new NatsMessage("reply", null, json.getBytes(UTF_8)), "", false);
-        }
-
-        @Override
-        public Status status() {
-            return Exceptions.jetStream(getApiErrorCode(), getErrorCode(), getErrorDescription())
-                    .withFacts(Fact.NOT_SENT);
-        }
-    }
-
-    private final Connection connection;
-    private final JetStreamOptions options;
-    private final KeyValue bucket;
-    private final Retry retry;
-
-    RetryingKeyValue(Connection connection, JetStreamOptions options, KeyValue bucket,
-            Retry settings) {
-        this.connection = connection;
-        this.options = options;
+    private RetryingKeyValue(Bucket bucket, Retry settings, Resume resume) {
         this.bucket = bucket;
-        retry = Calls.as(settings, Operation.UNIQUE).with(copy -> {
-            copy.window = Options.UNSTATED; // a stated window describes message IDs
-            copy.windowSource = timeout -> Calls.read(timeout, this::ttl);
-        });
+        this.settings = settings;
+        this.resume = resume;
+    }
+
+    static RetryingKeyValue open(Link link, String name, Retry settings, Resume resume)
+            throws IOException {
+        // The write that is in progress may fail, or may be our own.
+        Retry resending = settings.withClassifier(error -> Link.code(error) == WRITE_IN_PROGRESS
+                ? Derrno.classify(Domain.JETSTREAM, Copies.ID_IN_PROGRESS)
+                : Derrno.fromError(error));
+        return new RetryingKeyValue(new Bucket(link, name), resending, resume);
+    }
+
+    /**
+     * Sets how long a call keeps retrying.
+     *
+     * @param timeout zero allows one attempt, and less is invalid. It never interrupts one.
+     * @return a copy with this timeout
+     */
+    public RetryingKeyValue withTimeout(Duration timeout) {
+        return new RetryingKeyValue(bucket, Calls.withTimeout(settings, timeout), resume);
     }
 
     /**
      * Continues a call that ended in doubt. Repeat it on the result, with the same arguments.
      *
-     * @return a copy whose calls start in doubt
+     * @param earlier the result of {@link InDoubtException#resume()}
+     * @return a copy for that one write, and for no other
      */
-    public RetryingKeyValue resumed() {
-        // The earlier call may have sent its write at any time.
-        return new RetryingKeyValue(connection, options, bucket, retry.resumed(FOREVER));
+    public RetryingKeyValue resumed(Resume earlier) {
+        return new RetryingKeyValue(bucket, settings, requireNonNull(earlier, "earlier"));
     }
 
     /**
-     * Creates a key that is missing or deleted, or finds that it already has this value. The call
-     * first reads the key from the bucket's leader, which needs the permission for {@code
-     * $JS.API.STREAM.MSG.GET}.
-     *
-     * <p>If another client holds the key, the call fails, even after a lost response. It stays in
-     * doubt if that client may have overwritten or deleted this value. A resumed call never
-     * creates a deleted key. A key that is removed without a marker, as by a purge of the stream,
-     * looks as if it had never been created.
-     *
-     * <p>A write in doubt reads the bucket's TTL from {@code $JS.API.STREAM.INFO}. Once half of the
-     * TTL has passed, nothing is resent, and the call stays in doubt unless it finds its value. In
-     * a bucket with a TTL, that is true of a resumed call from the start.
+     * Creates a key that is missing or deleted. If the bucket has a TTL, a write in doubt is resent
+     * only during half of it.
      *
      * @param key the key
-     * @param data a value that identifies the caller, and is therefore not empty
+     * @param value its value, which may be empty
      * @return the value's revision
      * @throws IOException if the value was not stored, and the bucket did not respond
-     * @throws JetStreamApiException if the bucket rejected it, as it does if the key is taken
+     * @throws JetStreamApiException if the bucket rejected it, as it does if the key exists
      * @throws InDoubtException if it may have been stored
      * @throws InterruptedException if the thread was interrupted, and nothing was stored
      */
-    public long create(String key, byte[] data)
+    public long create(String key, byte[] value)
             throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
-        Calls.prepare(retry, () -> {
-            RetryingJetStream.requireLiteral(key, "key");
-            Calls.requireIdentity(data);
-            return Validator.validateNonWildcardKvKeyRequired(key);
-        });
-        Backoff clock = new Backoff();
-        Duration timeout = Duration.ofMillis(retry.options.timeout);
-        // What a resumed call reads now may already be the result of the earlier call.
-        MessageInfo before = retry.options.isResumed ? null : Calls.read(timeout, () -> last(key));
-        if (before != null && isValue(before)) {
-            if (Arrays.equals(before.getData(), data)) {
-                return before.getSeq();
-            }
-            // A write would be stored if the key disappeared in the meantime.
-            throw Stopped.note(new Taken(before.getSeq()), StopReason.CONFLICT, 0);
-        }
-        // Unlike the client's create(), every copy expects one revision, so at most one is stored.
-        long expected = before == null ? 0 : before.getSeq();
-        long readAt = clock.elapsed();
-        Retry rest = retry.with(copy -> copy.timeout = Math.max(0, copy.timeout - readAt));
-        return Calls.run(rest, () -> {
-            RetryingJetStream.requireConnected(connection);
-            return bucket.update(key, data, expected);
-        }, () -> {
-            MessageInfo now = last(key);
-            if (now != null && isValue(now) && Arrays.equals(now.getData(), data)) {
-                return Verification.found(now.getSeq());
-            }
-            if (now == null || !followed(now, expected)) {
-                return Verification.notFound();
-            }
-            // A rival can also create the key after our value has expired.
-            Duration ttl = ttl();
-            boolean hasLost = ttl.equals(FOREVER)
-                    || !retry.options.isResumed && clock.elapsed() - readAt < ttl.toMillis() / 2;
-            return hasLost ? Verification.ruledOut() : Verification.notFound();
-        });
-    }
-
-    /** Returns how long the bucket keeps a value, which is how long it rejects a second copy. */
-    private Duration ttl() throws IOException, JetStreamApiException, InterruptedException {
-        RetryingJetStream.requireConnected(connection);
-        Duration ttl = bucket.getStatus().getTtl();
-        return ttl == null || ttl.isZero() ? FOREVER : ttl;
-    }
-
-    private static boolean isValue(MessageInfo message) {
-        return new KeyValueEntry(message).getOperation() == KeyValueOperation.PUT;
-    }
-
-    /** Returns whether the server checked that a message directly follows this revision. */
-    private static boolean followed(MessageInfo message, long revision) {
-        return message.getHeaders() != null
-                && Long.toString(revision).equals(message.getHeaders().getFirst(EXPECTED_REVISION));
+        return create(key, value, null);
     }
 
     /**
-     * Returns the key's last message, or null. The client's get() hides deletions, and may ask a
-     * stale replica, which would still show a value of ours that has since been replaced.
+     * Like {@link #create(String, byte[])}, for a key with a TTL of its own.
+     *
+     * @param key the key
+     * @param value its value, which may be empty
+     * @param ttl its TTL, or null. A write in doubt is resent only during half of it.
+     * @return the value's revision
+     * @throws IOException if the value was not stored, and the bucket did not respond
+     * @throws JetStreamApiException if the bucket rejected it, as it does if the key exists
+     * @throws InDoubtException if it may have been stored
+     * @throws InterruptedException if the thread was interrupted, and nothing was stored
      */
-    private MessageInfo last(String key)
-            throws IOException, JetStreamApiException, InterruptedException {
-        RetryingJetStream.requireConnected(connection);
-        String name = bucket.getBucketName();
-        // Valid keys and bucket names need no escaping.
-        byte[] request = ("{\"last_by_subj\":\"$KV." + name + "." + key + "\"}").getBytes(UTF_8);
-        String subject = options.getPrefix() + "STREAM.MSG.GET.KV_" + name;
-        Duration timeout = options.getRequestTimeout() != null
-                ? options.getRequestTimeout()
-                : connection.getOptions().getConnectionTimeout();
-        Message reply = connection.request(subject, request, timeout);
-        if (reply == null || reply.isStatusMessage()) {
-            throw new NoResponse();
+    public long create(String key, byte[] value, MessageTtl ttl)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        var headers = new Headers();
+        if (ttl != null) {
+            headers.put(MSG_TTL_HDR, ttl.getTtlString());
         }
-        MessageInfo message = new MessageInfo(reply, "KV_" + name, false);
-        return message.getApiErrorCode() == NO_MESSAGE_FOUND ? null : message.throwOnHasError();
+        return new Write(key, value, headers, UNKNOWN).run(true);
+    }
+
+    /**
+     * Sets a key if it has a revision. In a bucket with several replicas, the call ends in doubt if
+     * the key has expired, because a former leader gives the same answer for a write that its
+     * successor stores.
+     *
+     * @param key the key
+     * @param value its new value, which may be empty
+     * @param revision the revision that it must have, or 0 if it must be missing
+     * @return the new revision
+     * @throws IOException if the value was not stored, and the bucket did not respond
+     * @throws JetStreamApiException if the bucket rejected it, as it does for another revision
+     * @throws InDoubtException if it may have been stored
+     * @throws InterruptedException if the thread was interrupted, and nothing was stored
+     */
+    public long update(String key, byte[] value, long revision)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        return new Write(key, value, new Headers(), revision).run(revision >= 0);
+    }
+
+    /**
+     * Deletes a key if it has a revision, as {@link #update} sets it.
+     *
+     * @param key the key
+     * @param revision the revision that it must have, which is positive
+     * @throws IOException if the key was not deleted, and the bucket did not respond
+     * @throws JetStreamApiException if the bucket rejected it, as it does for another revision
+     * @throws InDoubtException if it may have been deleted
+     * @throws InterruptedException if the thread was interrupted, and nothing was deleted
+     */
+    public void delete(String key, long revision)
+            throws IOException, JetStreamApiException, InDoubtException, InterruptedException {
+        new Write(key, null, getDeleteHeaders(), revision).run(revision > 0);
+    }
+
+    /** One conditional write. Every copy expects the same revision, so at most one is stored. */
+    private final class Write extends Copies {
+        private final String key;
+        private final byte[] value;
+        private final Headers options;
+
+        private String id;
+        private int suffix;
+        /** Unknown until a create has read the key. */
+        private long revision;
+        /** The key's revision, if the last response was a conflict. */
+        private long namedRevision = UNKNOWN;
+        /**
+         * Whether a copy may have been stored without an acknowledgment. "Another write is in
+         * progress" does not count: only a cluster says that, and it recognizes the ID of a stored
+         * copy before it checks the revision.
+         */
+        private boolean isUnanswered = resumed != null;
+        private StreamConfiguration configuration;
+
+        Write(String key, byte[] value, Headers options, long revision) {
+            super(bucket.link, settings, resume);
+            this.key = key;
+            this.value = value;
+            this.options = options;
+            this.revision = revision;
+        }
+
+        long run(boolean isRevisionValid) throws InDoubtException, InterruptedException {
+            try {
+                Calls.prepare(retry, () -> {
+                    Link.requireLiteral(key, "key");
+                    Validator.validateNonWildcardKvKeyRequired(key);
+                    Calls.require(isRevisionValid, "the revision is out of range");
+                    if (resumed != null) {
+                        long earlier = resumed.revision().orElse(UNKNOWN);
+                        Calls.require(earlier >= 0 && (revision == UNKNOWN || revision == earlier),
+                                "the earlier call did not expect this revision");
+                        revision = earlier;
+                    }
+                    id = checkedId(resumed == null ? null : resumed.id());
+                    link.requireFits(headers(Long.MAX_VALUE, Integer.MAX_VALUE), value);
+                    return null;
+                });
+                return Calls.run(retry, this::send, this::verify);
+            } catch (InDoubtException doubt) {
+                throw resumable(doubt, id, OptionalLong.of(revision));
+            }
+        }
+
+        private Headers headers(long expected, int idSuffix) {
+            return new Headers(options)
+                    .put(MSG_ID_HDR, idSuffix == 0 ? id : id + "-" + idSuffix)
+                    .put(EXPECTED_LAST_SUB_SEQ_HDR, Long.toString(expected));
+        }
+
+        private long send() throws IOException, JetStreamApiException, Stop {
+            namedRevision = UNKNOWN;
+            try {
+                link.requireConnected();
+                revision = revision == UNKNOWN ? revisionToReplace() : revision;
+                if (mayHaveExpired()) {
+                    MessageInfo latest = read();
+                    if (latest != null && isOurs(latest)) {
+                        return latest.getSeq();
+                    }
+                    throw new Stop(StopReason.DEDUP_WINDOW, "an earlier copy may have expired");
+                }
+            } catch (IOException | JetStreamApiException | RuntimeException error) {
+                NotApplied.mark(error);
+                throw error;
+            }
+            try {
+                String subject = bucket.writePrefix + key;
+                return publish(subject, headers(revision, suffix), value, null).getSeqno();
+            } catch (IOException | JetStreamApiException | RuntimeException error) {
+                int code = Link.code(error);
+                if (code == WRONG_REVISION) {
+                    String description = ((JetStreamApiException) error).getErrorDescription();
+                    Matcher number = NAMED_REVISION.matcher(description);
+                    namedRevision = number.find() ? Long.parseLong(number.group()) : UNKNOWN;
+                } else if (code != WRITE_IN_PROGRESS) {
+                    isUnanswered |= mayBeStored(error);
+                    suffix += code == ID_IN_PROGRESS ? 1 : 0; // 2.11 keeps a rejected message's ID
+                }
+                throw error;
+            }
+        }
+
+        /**
+         * Reading before a create avoids doubt about a key that was deleted or taken earlier. The
+         * read may be stale, so it can fail the call, but never complete it.
+         */
+        private long revisionToReplace() throws IOException, JetStreamApiException {
+            MessageInfo latest = read();
+            if (latest == null) {
+                return 0;
+            } else if (getOperation(latest.getHeaders()) != KeyValueOperation.PUT
+                    || getNatsMarkerReasonHeader(latest.getHeaders()) != null) {
+                return latest.getSeq();
+            }
+            String description = "wrong last sequence: " + latest.getSeq();
+            throw Link.rejection(BAD_REQUEST, WRONG_REVISION, description);
+        }
+
+        private Verification<Long> verify() throws IOException, JetStreamApiException, Stop {
+            if (revision == UNKNOWN) { // nothing has been sent
+                return Verification.ruledOut();
+            }
+            // Only a former leader can be behind, and a single replica has none.
+            if (namedRevision != UNKNOWN && !isUnanswered
+                    && (namedRevision > revision || namedRevision < revision && hasOneReplica())) {
+                return Verification.ruledOut();
+            }
+            // Any replica can answer: it has only committed messages, and each proof is permanent.
+            MessageInfo latest = read();
+            if (latest == null || latest.getSeq() <= revision) {
+                return Verification.notFound();
+            } else if (isOurs(latest)) {
+                return Verification.found(latest.getSeq());
+            }
+            boolean replacedOurRevision = latest.getSeq() == revision + 1
+                    || header(latest, EXPECTED_LAST_SUB_SEQ_HDR).equals(Long.toString(revision));
+            if (replacedOurRevision && !mayHaveExpired()) {
+                return Verification.ruledOut();
+            }
+            throw new Stop(StopReason.CONFLICT, "a later write hides whether this one was applied");
+        }
+
+        /**
+         * Returns whether a stored copy may have left no trace, so that the key has the expected
+         * revision again. A bucket's TTL cannot bring back any revision but 0, which is "missing".
+         */
+        private boolean mayHaveExpired() throws IOException, JetStreamApiException {
+            return areInDoubt() && (revision == 0 && haveUsedHalfOf(bucketTtl())
+                    || haveUsedHalfOf(parseTtl(options.getFirst(MSG_TTL_HDR))));
+        }
+
+        private Duration bucketTtl() throws IOException, JetStreamApiException {
+            if (configuration().getMirror() != null) {
+                return Duration.ZERO; // that of the origin is unknown
+            }
+            Duration ttl = configuration().getMaxAge();
+            return ttl.isZero() ? FOREVER : ttl;
+        }
+
+        private boolean hasOneReplica() throws IOException, JetStreamApiException {
+            return configuration().getReplicas() == 1 && configuration().getMirror() == null;
+        }
+
+        private StreamConfiguration configuration() throws IOException, JetStreamApiException {
+            if (configuration == null) {
+                configuration = link.configuration(bucket.stream);
+            }
+            return configuration;
+        }
+
+        private boolean isOurs(MessageInfo message) {
+            return header(message, MSG_ID_HDR).startsWith(id);
+        }
+
+        /** Makes the request of the client's own get, whose result lacks the headers. */
+        private MessageInfo read() throws IOException, JetStreamApiException {
+            try {
+                return link.streams().getLastMessage(bucket.stream, bucket.readPrefix + key);
+            } catch (JetStreamApiException error) {
+                if (error.getApiErrorCode() == NO_MESSAGE_FOUND) {
+                    return null;
+                }
+                throw error;
+            }
+        }
+    }
+
+    private static String header(MessageInfo message, String name) {
+        String value = message.getHeaders() == null ? null : message.getHeaders().getFirst(name);
+        return value == null ? "" : value;
+    }
+
+    /** Returns a lower bound for a key's TTL, which is in seconds or is like "1h30m". */
+    private static Duration parseTtl(String ttl) {
+        if (ttl == null || ttl.equals("never")) {
+            return Copies.FOREVER;
+        }
+        try {
+            Duration parsed = Duration.parse("PT" + ttl + (ttl.matches("\\d+") ? "s" : ""));
+            return parsed.isZero() ? Copies.FOREVER : parsed;
+        } catch (DateTimeParseException otherUnit) {
+            return SHORTEST_TTL;
+        }
     }
 }

@@ -8,11 +8,14 @@ final class Stopped extends Exception {
 
     volatile StopReason reason;
     volatile int attempts;
+    /** Replaces the reason's message, unless it is null. */
+    private final String description;
 
-    Stopped(StopReason reason, int attempts) {
+    Stopped(StopReason reason, int attempts, String description) {
         super(null, null, false, false);
         this.reason = reason;
         this.attempts = attempts;
+        this.description = description;
     }
 
     static Optional<Stopped> of(Throwable thrown) {
@@ -34,7 +37,7 @@ final class Stopped extends Exception {
             earlier.get().reason = reason;
             earlier.get().attempts = attempts;
         } else {
-            error.addSuppressed(new Stopped(reason, attempts));
+            error.addSuppressed(new Stopped(reason, attempts, null));
         }
         return error;
     }
@@ -42,6 +45,7 @@ final class Stopped extends Exception {
     @Override
     public String getMessage() {
         String unit = attempts == 1 ? " attempt" : " attempts";
-        return "after " + attempts + unit + " (" + reason.message + ")";
+        String why = description == null ? reason.message : description;
+        return "after " + attempts + unit + " (" + why + ")";
     }
 }

@@ -4,8 +4,9 @@
  *
  * <ul>
  *   <li>{@link derrno.Derrno} classifies an exception.
- *   <li>{@link derrno.RetryingJetStream}, {@link derrno.RetryingKeyValue} and {@link
- *       derrno.RetryingZooKeeper} write exactly once. They need their client on the class path.
+ *   <li>{@link derrno.RetryingJetStream}, {@link derrno.RetryingKeyValue}, {@link
+ *       derrno.RetryingZooKeeper} and {@link derrno.RetryingCurator} write exactly once. They need
+ *       their client on the class path.
  *   <li>{@link derrno.Retry} is the retry loop, for any other request.
  * </ul>
  *

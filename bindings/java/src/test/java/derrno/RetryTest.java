@@ -246,17 +246,6 @@ class RetryTest {
     }
 
     @Test
-    void theWindowIsOnlyReadForAWriteInDoubt() {
-        Retry retry = Retry.of(MINUTE, UNIQUE);
-        Retry unreadable = retry.with(copy -> copy.windowSource = time -> raise(new Exception()));
-        assertEquals("done 2 0", run(unreadable, null, UNAVAILABLE, OK));
-        assertEquals("doubt 1 0", run(unreadable, null, CONNECTION_LOST, OK));
-        Retry slow = retry.with(copy -> copy.windowSource = time -> Duration.ofMillis(now = 5_000));
-        assertEquals("doubt 1 0", run(slow, null, CONNECTION_LOST, OK));
-        assertEquals(StopReason.DEDUP_WINDOW, reason());
-    }
-
-    @Test
     void theListenerSeesEachResendAndCannotHideDoubt() {
         var seen = new ArrayList<String>();
         Retry retry = Retry.of(MINUTE, IDEMPOTENT)
