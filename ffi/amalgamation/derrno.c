@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_0796c127ac0c
+#ifndef DERRNO_COPY_bb0bd5a6ea0d
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 

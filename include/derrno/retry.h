@@ -156,6 +156,8 @@ struct derrno_result {
     uint32_t doubt;
     // If the request is in doubt only for want of facts, these are their DERRNO_FACT_* values.
     uint32_t missing_facts;
+    // What a ready-made call knows beyond `status`, as static text for a log, or NULL.
+    const char *note;
 };
 
 // What an event loop should do next; see derrno_retry_poll().
@@ -440,7 +442,8 @@ static inline struct derrno_result derrno_retry_result(const struct derrno_retry
     const uint32_t missing = derrno_request_missing_facts(&retry->request_);
     const struct derrno_result result = {
         derrno_retry_outcome(retry), derrno_retry_stop_reason(retry), derrno_retry_attempts(retry),
-        retry->status_, derrno_request_doubt(&retry->request_), missing << DERRNO_FACT_SHIFT_};
+        retry->status_, derrno_request_doubt(&retry->request_), missing << DERRNO_FACT_SHIFT_,
+        DERRNO_NULL_};
     return result;
 }
 
@@ -448,7 +451,8 @@ static inline struct derrno_result derrno_retry_result(const struct derrno_retry
 static inline struct derrno_result derrno_not_started_(enum derrno_stop_reason reason,
                                                        struct derrno_status status, bool resumed) {
     const struct derrno_result result = {resumed ? DERRNO_IN_DOUBT : DERRNO_FAILED, reason, 0,
-                                         status, resumed ? DERRNO_DOUBT_UNKNOWN : 0, 0};
+                                         status, resumed ? DERRNO_DOUBT_UNKNOWN : 0, 0,
+                                         DERRNO_NULL_};
     return result;
 }
 
@@ -514,6 +518,10 @@ static inline size_t derrno_result_format(char *buffer, size_t size, struct derr
         length = derrno_retry_append_(buffer, size, length, ": ");
         written = length < size ? length : size;
         length += derrno_format(size > 0 ? buffer + written : buffer, size - written, last);
+    }
+    if (result.note) {
+        length = derrno_retry_append_(buffer, size, length, "; ");
+        length = derrno_retry_append_(buffer, size, length, result.note);
     }
     // For an unknown reason, the sentence would only repeat "in doubt".
     if (doubt != 0 && !(doubt & DERRNO_DOUBT_UNKNOWN)) {
