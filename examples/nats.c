@@ -43,8 +43,13 @@ int main(int argc, char **argv) {
     char line[1000], subject[200], text[600], id[200];
     while (fgets(line, sizeof line, stdin) != NULL) {
         if (sscanf(line, "%199s %599s %199s", subject, text, id) != 3) continue;
+        natsMsg *message = NULL;
+        natsMsg_Create(&message, subject, NULL, text, (int)strlen(text));
+        natsMsgHeader_Set(message, "Content-Type", "text/plain");
+        const jsPubOptions options = {.MsgId = id};
         const struct derrno_result result =
-            derrno_jetstream_publish(&js, subject, text, strlen(text), id, 0, NULL);
+            derrno_jetstream_publish(&js, message, &options, 0, NULL);
+        natsMsg_Destroy(message);
         derrno_result_format(line, sizeof line, result);
         printf("%s: %s\n", subject, line);
     }

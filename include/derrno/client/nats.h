@@ -14,8 +14,9 @@
 
 #include <derrno/nats.h>
 // vendor: if retry
+#include <derrno/client/hosted.h>
 #include <derrno/retry.h>
-#include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 // vendor: end
 
@@ -47,15 +48,20 @@ static inline struct derrno_status derrno_from_nats(natsStatus status, const jsE
                              last == status ? text : DERRNO_NULL_);
 }
 
-// Like derrno_from_nats(), for js_Publish() and js_PublishMsg(). nats.c accepts any JSON object as
-// an acknowledgment, even from a plain subscriber, so NATS_OK is in doubt unless the acknowledgment
-// has a sequence number. `ack` is the pointer that you passed to the call, and NULL is never a
-// success.
+// Like derrno_from_nats(), for js_Publish() and js_PublishMsg(). `ack` is the pointer that you
+// passed to the call, and NULL is never a success.
+//
+// NATS_OK is in doubt unless the acknowledgment has a sequence number. nats.c accepts any JSON
+// object, even from a plain subscriber. And nats-server 2.10 acknowledges a duplicate with the
+// sequence 0 before the first copy is stored, which this function reports as the error 10158.
 static inline struct derrno_status derrno_from_nats_publish(natsStatus status, jsPubAck *const *ack,
                                                             const jsErrCode *js_err) {
-    if (status == NATS_OK && (!ack || !*ack || (*ack)->Sequence == 0))
-        return derrno_from_nats_client(DERRNO_CAST(int32_t, NATS_ERR), 0, DERRNO_NULL_);
-    return derrno_from_nats(status, js_err);
+    if (status != NATS_OK || (ack && *ack && (*ack)->Sequence > 0))
+        return derrno_from_nats(status, js_err);
+    const bool is_from_stream = ack && *ack && (*ack)->Stream;
+    return derrno_from_nats_client(
+        DERRNO_CAST(int32_t, NATS_ERR),
+        is_from_stream ? DERRNO_JETSTREAM_STREAM_DUPLICATE_MESSAGE_CONFLICT : 0, DERRNO_NULL_);
 }
 
 // Returns the status for the result of natsConnection_Connect() or natsConnection_ConnectTo(). No
@@ -77,7 +83,7 @@ static inline struct derrno_status derrno_from_nats_async(const jsPubAckErr *err
 // --- Publishing exactly once ---------------------------------------------------------------------
 
 // A JetStream client with the settings of its deployment. Only the first two members are required.
-// Threads may share it.
+// Threads may share it, and you may copy it.
 struct derrno_jetstream {
     natsConnection *connection;
     // A context of that connection. Its option `Wait` limits each attempt.
@@ -87,24 +93,17 @@ struct derrno_jetstream {
     // The DERRNO_FACT_* values that hold for every request, such as DERRNO_FACT_UNREPLICATED.
     uint32_t facts;
     // The streams' shortest `duplicate_window`. If it is zero, a call reads the window from the
-    // stream once a publish is in doubt, which requires the permission to publish to
-    // $JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*. If that fails, the publish stays in doubt.
+    // stream before it resends a message. That requires the permission to publish to
+    // $JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*, and a subject that is not mapped.
     int32_t dedup_window_ms;
     // See struct derrno_retry_options.
     void (*on_retry)(uint32_t attempts, struct derrno_status last, void *arg);
     void *arg;
 };
 
-// Internal: the arguments and the progress of a publish.
-struct derrno_publish_ {
-    const struct derrno_jetstream *js;
-    const char *subject, *id;
-    const void *data;
-    size_t size;
-    jsPubAck **ack;
-    uint32_t started_at, sent_at;
-    struct derrno_result result;
-};
+// --- Internal: the message -----------------------------------------------------------------------
+
+#define DERRNO_NATS_ID_HEADER_ "Nats-Msg-Id"
 
 // Returns whether the subject has no empty token, wildcard, space or control character.
 static inline bool derrno_nats_is_subject_(const char *subject) {
@@ -126,161 +125,326 @@ static inline bool derrno_nats_is_id_(const char *id) {
     return *id == '\0';
 }
 
-// Returns the options for a loop that has the rest of the call's timeout.
-static inline struct derrno_retry_options derrno_publish_options_(
-    const struct derrno_publish_ *call, int operation) {
-    const int32_t timeout = derrno_call_timeout_(call->js->timeout_ms);
-    const uint32_t elapsed = derrno_port_now_() - call->started_at;
-    struct derrno_retry_options options;
-    memset(&options, 0, sizeof options);
-    options.operation = operation;
-    if (timeout < 0 || timeout == DERRNO_FOREVER) {
-        options.timeout_ms = timeout;
-    } else if (elapsed < DERRNO_CAST(uint32_t, timeout)) {
-        options.timeout_ms = timeout - DERRNO_CAST(int32_t, elapsed);
-    }
-    return options;
-}
-
-// Runs a loop that publishes the message, and adds it to the call's result.
-static inline void derrno_publish_send_(struct derrno_publish_ *call,
-                                        struct derrno_retry_options options) {
-    const struct derrno_jetstream *const js = call->js;
-    uint32_t attempts = call->result.attempts;
-    struct derrno_status last = call->result.status;
-    struct derrno_retry retry;
-    jsPubOptions with_id;
-    jsPubOptions_Init(&with_id);
-    with_id.MsgId = call->id;
-    options.facts = js->facts;
-    DERRNO_RETRY_WITH(&retry, options) {
-        if (js->on_retry && attempts > 0) js->on_retry(attempts, last, js->arg);
-        attempts++;
-        call->sent_at = derrno_port_now_();
-        // nats.c would buffer the message, and could deliver it after the window.
-        if (natsConnection_IsReconnecting(js->connection)) {
-            derrno_retry_report_unsent(
-                &retry, derrno_from_nats(NATS_CONNECTION_DISCONNECTED, DERRNO_NULL_));
+// Copies the values of a header. Those of the ID must agree with `*id`, which they replace if it is
+// NULL.
+static inline natsStatus derrno_nats_copy_header_(natsMsg *to, natsMsg *from, const char *key,
+                                                  const char **id) {
+    const char **values = DERRNO_NULL_;
+    int count = 0;
+    natsStatus status = natsMsgHeader_Values(from, key, &values, &count);
+    for (int i = 0; status == NATS_OK && i < count; i++) {
+        if (strcmp(key, DERRNO_NATS_ID_HEADER_) != 0) {
+            status = natsMsgHeader_Add(to, key, values[i]);
+        } else if (*id && strcmp(*id, values[i]) != 0) {
+            status = NATS_INVALID_ARG;
         } else {
-            jsPubAck *ack = DERRNO_NULL_;
-            jsErrCode error = DERRNO_CAST(jsErrCode, 0);
-            const natsStatus status = js_Publish(&ack, js->context, call->subject, call->data,
-                                                 DERRNO_CAST(int, call->size), &with_id, &error);
-            derrno_retry_report(&retry, derrno_from_nats_publish(status, &ack, &error));
-            if (call->ack && derrno_retry_outcome(&retry) == DERRNO_DONE) {
-                *call->ack = ack;
-            } else {
-                jsPubAck_Destroy(ack);
-            }
+            *id = values[i];
         }
-        last = derrno_retry_status(&retry);
     }
-    call->result = derrno_retry_result(&retry);
-    call->result.attempts = attempts;
-    call->result.status = last;
+    free(values);
+    return status;
 }
 
-// Returns the window of the subject's stream in milliseconds, or 0 if it cannot be read.
-static inline int32_t derrno_publish_window_(const struct derrno_publish_ *call,
-                                             struct derrno_status *last) {
-    const int64_t ns_per_ms = 1000000;
-    int64_t window = 0;
-    struct derrno_retry retry;
+// Copies a message, to which js_PublishMsg() would add headers, and gives the copy its ID.
+static inline natsStatus derrno_nats_copy_(natsMsg **copy, natsMsg *message, const char *id,
+                                           bool resumed, const char **note) {
+    const char *const subject = natsMsg_GetSubject(message), **keys = DERRNO_NULL_;
+    char random_id[DERRNO_ID_LENGTH_ + 1];
+    int count = 0;
+    if (!derrno_nats_is_subject_(subject)) return message ? NATS_INVALID_SUBJECT : NATS_INVALID_ARG;
+    natsStatus status = natsMsgHeader_Keys(message, &keys, &count);
+    if (status == NATS_OK || status == NATS_NOT_FOUND) {
+        status = natsMsg_Create(copy, subject, DERRNO_NULL_, natsMsg_GetData(message),
+                                natsMsg_GetDataLength(message));
+    }
+    for (int i = 0; status == NATS_OK && i < count; i++) {
+        status = derrno_nats_copy_header_(*copy, message, keys[i], &id);
+    }
+    free(keys);
+    if (status == NATS_INVALID_ARG) *note = "the message has two different IDs";
+    if (status != NATS_OK) return status;
+    if (!id && !resumed) {
+        if (!derrno_random_id_(random_id)) return *note = DERRNO_NO_ID_NOTE_, NATS_SYS_ERROR;
+        id = random_id;
+    }
+    if (!derrno_nats_is_id_(id)) return *note = "the ID is missing or invalid", NATS_INVALID_ARG;
+    return natsMsgHeader_Set(*copy, DERRNO_NATS_ID_HEADER_, id);
+}
+
+// Returns NATS_OK if a request can be sent now. While nats.c reconnects, it would buffer the
+// request, and could deliver it after the window.
+static inline natsStatus derrno_nats_ready_(natsConnection *connection) {
+    const natsConnStatus state = natsConnection_Status(connection);
+    if (state == NATS_CONN_STATUS_CLOSED) return NATS_CONNECTION_CLOSED;
+    if (state == NATS_CONN_STATUS_DRAINING_PUBS) return NATS_DRAINING;
+    const bool is_connected =
+        state == NATS_CONN_STATUS_CONNECTED || state == NATS_CONN_STATUS_DRAINING_SUBS;
+    return is_connected ? NATS_OK : NATS_CONNECTION_DISCONNECTED;
+}
+
+// --- Internal: the window ------------------------------------------------------------------------
+// When many replies are lost at once, the server is in trouble, and must not get two more requests
+// for each of them. So one call at a time reads a window, and gives it to all the running calls of
+// the same context and stream. Nothing is kept for later calls, which could miss a change.
+
+#define DERRNO_UNKNOWN_WINDOW_ (-1)
+
+// A running call. It is on the heap, so that an exception from `on_retry` cannot corrupt the list.
+struct derrno_publish_ {
+    struct derrno_publish_ *next, **link; // `*link` points to this call
+    jsCtx *context;
+    natsMsg *message;
+    int64_t window_ms;
+    bool is_reading, is_waiting;
+    struct derrno_status error; // of the lookup that ended the wait
+};
+
+// The running calls of one source file. The lock guards all their members but the constant ones.
+struct derrno_publishes_ {
+    struct derrno_monitor_ monitor;
+    struct derrno_publish_ *first;
+};
+
+static inline struct derrno_publishes_ *derrno_publishes_of_file_(void) {
+    static struct derrno_publishes_ all = {DERRNO_MONITOR_INITIALIZER_, DERRNO_NULL_};
+    return &all;
+}
+
+static inline void derrno_publish_set_running_(struct derrno_publish_ *call, bool is_running) {
+    struct derrno_publishes_ *const all = derrno_publishes_of_file_();
+    derrno_monitor_lock_(&all->monitor);
+    if (is_running) call->next = all->first, call->link = &all->first;
+    *call->link = is_running ? call : call->next;
+    if (call->next) call->next->link = is_running ? &call->next : call->link;
+    derrno_monitor_unlock_(&all->monitor);
+}
+
+static inline bool derrno_nats_matches_(const char *pattern, const char *subject) {
+    while (strcmp(pattern, ">") != 0) {
+        const size_t expected = strcspn(pattern, "."), length = strcspn(subject, ".");
+        const bool is_wildcard = expected == 1 && *pattern == '*';
+        if (!is_wildcard && (expected != length || memcmp(pattern, subject, length) != 0))
+            return false;
+        pattern += expected, subject += length;
+        if (*pattern == '\0' || *subject == '\0') return *pattern == *subject;
+        pattern++, subject++;
+    }
+    return true;
+}
+
+static inline bool derrno_nats_stores_(const jsStreamInfo *stream, const char *subject) {
+    for (int i = 0; stream && stream->Config && i < stream->Config->SubjectsLen; i++) {
+        if (derrno_nats_matches_(stream->Config->Subjects[i], subject)) return true;
+    }
+    return false;
+}
+
+static inline struct derrno_status derrno_nats_find_stream_(const struct derrno_jetstream *js,
+                                                            const char *subject,
+                                                            jsStreamInfo **stream) {
+    jsStreamNamesList *names = DERRNO_NULL_;
+    jsErrCode error = DERRNO_CAST(jsErrCode, 0);
     jsOptions filter;
     jsOptions_Init(&filter);
-    filter.Stream.Info.SubjectsFilter = call->subject;
+    filter.Stream.Info.SubjectsFilter = subject;
+    natsStatus status = js_StreamNames(&names, js->context, &filter, &error);
+    if (status == NATS_OK) status = derrno_nats_ready_(js->connection);
+    if (status == NATS_OK)
+        status = js_GetStreamInfo(stream, js->context, names->List[0], DERRNO_NULL_, &error);
     // nats.c does not escape the filter, so the server could describe another subject's stream.
-    if (strpbrk(call->subject, "\"\\")) return 0;
-    DERRNO_RETRY_WITH(&retry, derrno_publish_options_(call, DERRNO_OP_READ)) {
-        jsCtx *const context = call->js->context;
-        jsStreamNamesList *names = DERRNO_NULL_;
-        jsStreamInfo *info = DERRNO_NULL_;
-        jsErrCode error = DERRNO_CAST(jsErrCode, 0);
-        natsStatus status = js_StreamNames(&names, context, &filter, &error);
-        if (status == NATS_OK && names->Count != 1) status = NATS_NOT_FOUND;
-        if (status == NATS_OK)
-            status = js_GetStreamInfo(&info, context, names->List[0], DERRNO_NULL_, &error);
-        if (status == NATS_OK && info->Config) window = info->Config->Duplicates / ns_per_ms;
-        derrno_retry_report(&retry, derrno_from_nats(status, &error));
-        jsStreamInfo_Destroy(info);
-        jsStreamNamesList_Destroy(names);
-    }
-    if (derrno_retry_outcome(&retry) != DERRNO_DONE) *last = derrno_retry_status(&retry);
-    return window < DERRNO_FOREVER ? DERRNO_CAST(int32_t, window) : DERRNO_FOREVER - 1;
+    if (status == NATS_OK && !derrno_nats_stores_(*stream, subject)) status = NATS_NOT_FOUND;
+    jsStreamNamesList_Destroy(names);
+    return derrno_from_nats(status, &error);
 }
 
-// Stores a message of `size` bytes in the subject's stream exactly once, even if replies are lost.
-// It blocks until the stream has acknowledged the message, rejects it, or the timeout expires.
+// Reads a window and shares the result. The caller holds the lock, which is released meanwhile.
+static inline void derrno_publish_read_window_(const struct derrno_jetstream *js,
+                                               struct derrno_publish_ *call) {
+    const int64_t ns_per_ms = 1000000;
+    struct derrno_publishes_ *const all = derrno_publishes_of_file_();
+    const char *const subject = natsMsg_GetSubject(call->message);
+    jsStreamInfo *stream = DERRNO_NULL_;
+    call->is_reading = true;
+    derrno_monitor_unlock_(&all->monitor);
+    const struct derrno_status status = derrno_nats_find_stream_(js, subject, &stream);
+    const bool is_about_subject = derrno_kind(derrno_classify(status)) == DERRNO_KIND_NOT_FOUND;
+    derrno_monitor_lock_(&all->monitor);
+    call->is_reading = false;
+    for (struct derrno_publish_ *each = all->first; each; each = each->next) {
+        if (each->context != call->context || each->window_ms != DERRNO_UNKNOWN_WINDOW_) continue;
+        const char *const its_subject = natsMsg_GetSubject(each->message);
+        if (derrno_nats_stores_(stream, its_subject)) {
+            const int64_t window_ns = stream->Config->Duplicates;
+            each->window_ms = window_ns > 0 ? window_ns / ns_per_ms : 0;
+            each->is_waiting = false;
+        } else if (!derrno_succeeded(status) &&
+                   (!is_about_subject || strcmp(its_subject, subject) == 0)) {
+            each->error = status;
+            each->is_waiting = false;
+        }
+    }
+    derrno_monitor_wake_(&all->monitor);
+    jsStreamInfo_Destroy(stream);
+}
+
+// Returns the window in milliseconds, or else DERRNO_UNKNOWN_WINDOW_ and an error.
+static inline int64_t derrno_publish_window_(const struct derrno_jetstream *js,
+                                             struct derrno_publish_ *call,
+                                             struct derrno_status *error) {
+    struct derrno_publishes_ *const all = derrno_publishes_of_file_();
+    if (js->dedup_window_ms != 0)
+        return js->dedup_window_ms == DERRNO_FOREVER ? INT64_MAX : js->dedup_window_ms;
+    derrno_monitor_lock_(&all->monitor);
+    for (call->is_waiting = call->window_ms == DERRNO_UNKNOWN_WINDOW_; call->is_waiting;) {
+        const struct derrno_publish_ *reader = all->first;
+        while (reader && !(reader->is_reading && reader->context == call->context)) {
+            reader = reader->next;
+        }
+        if (reader) {
+            derrno_monitor_wait_(&all->monitor);
+        } else {
+            derrno_publish_read_window_(js, call);
+        }
+    }
+    const int64_t window_ms = call->window_ms;
+    *error = call->error;
+    derrno_monitor_unlock_(&all->monitor);
+    return window_ms;
+}
+
+// --- Internal: the loop --------------------------------------------------------------------------
+
+// Publishes a copy, and stores its acknowledgment if it succeeds and `ack` is not NULL.
+static inline struct derrno_status derrno_publish_send_(const struct derrno_publish_ *call,
+                                                        jsPubOptions *options, jsPubAck **ack) {
+    jsPubAck *received = DERRNO_NULL_;
+    jsErrCode error = DERRNO_CAST(jsErrCode, 0);
+    const natsStatus sent = js_PublishMsg(&received, call->context, call->message, options, &error);
+    const struct derrno_status status = derrno_from_nats_publish(sent, &received, &error);
+    if (ack && derrno_succeeded(status)) {
+        *ack = received;
+    } else {
+        jsPubAck_Destroy(received);
+    }
+    return status;
+}
+
+// `age_ms` is the time since the first copy that may have been stored, or negative if there is
+// none.
+static inline struct derrno_result derrno_publish_run_(const struct derrno_jetstream *js,
+                                                       struct derrno_publish_ *call,
+                                                       jsPubOptions *expected, int64_t age_ms,
+                                                       jsPubAck **ack) {
+    struct derrno_retry retry;
+    struct derrno_retry_options options;
+    struct derrno_result result =
+        derrno_not_started_(DERRNO_STOP_DEDUP_WINDOW, derrno_from_native(0, 0), age_ms >= 0);
+    uint32_t aged_at = derrno_port_now_();
+    bool lacks_window = false;
+    memset(&options, 0, sizeof options);
+    options.timeout_ms = derrno_call_timeout_(js->timeout_ms);
+    options.operation = DERRNO_OP_UNIQUE;
+    options.facts = js->facts;
+    // A healthy publish does not need the window, so each attempt checks it instead of the loop.
+    options.dedup_window_ms = js->dedup_window_ms < 0 ? js->dedup_window_ms : DERRNO_FOREVER;
+    options.resumed = age_ms >= 0;
+    options.on_retry = js->on_retry, options.arg = js->arg;
+    DERRNO_RETRY_WITH(&retry, options) {
+        natsStatus ready = derrno_nats_ready_(js->connection);
+        struct derrno_status error = result.status;
+        int64_t window_ms = INT64_MAX;
+        if (ready == NATS_OK && age_ms >= 0) {
+            window_ms = derrno_publish_window_(js, call, &error);
+            ready = derrno_nats_ready_(js->connection);
+        }
+        const uint32_t now = derrno_port_now_();
+        if (age_ms >= 0) age_ms += now - aged_at;
+        aged_at = now;
+        lacks_window = window_ms == DERRNO_UNKNOWN_WINDOW_;
+        if (lacks_window) {
+            derrno_retry_report_unsent(&retry, error);
+        } else if (age_ms >= window_ms / 2) {
+            result.stop_reason = DERRNO_STOP_DEDUP_WINDOW;
+            return result; // as it was before this attempt
+        } else if (ready != NATS_OK) {
+            derrno_retry_report(&retry, derrno_with_facts(derrno_from_nats(ready, DERRNO_NULL_),
+                                                          DERRNO_FACT_NOT_SENT));
+        } else {
+            derrno_retry_report(&retry, derrno_publish_send_(call, expected, ack));
+        }
+        result = derrno_retry_result(&retry);
+        if (age_ms < 0 && result.outcome == DERRNO_IN_DOUBT) age_ms = 0;
+    }
+    result = derrno_retry_result(&retry);
+    if (lacks_window) {
+        result.stop_reason = DERRNO_STOP_DEDUP_WINDOW;
+        result.note = "the stream's window could not be read: set `dedup_window_ms`, or, unless "
+                      "the subject is mapped, permit $JS.API.STREAM.NAMES and "
+                      "$JS.API.STREAM.INFO.*";
+    }
+    return result;
+}
+
+// Returns the age of a resumed message, or -1 for a new one. A time in the future shows that the
+// clocks disagree, so the message may have any age.
+static inline int64_t derrno_publish_age_(int64_t first_sent_ms) {
+    if (first_sent_ms == 0) return -1;
+    const int64_t now = nats_Now() + 1; // both times are rounded down
+    const int64_t above_any_window = INT64_MAX / 4;
+    return first_sent_ms > 0 && first_sent_ms <= now ? now - first_sent_ms : above_any_window;
+}
+
+// --- The call ------------------------------------------------------------------------------------
+
+// Like js_PublishMsg(), but stores the message exactly once, even if replies are lost. It sends the
+// message's headers and the expectations in `options`, which may be NULL, and changes neither.
 //
-// `id` must identify the message, because the stream drops any later message with that ID. It
-// consists of printable ASCII characters other than the space. If it or the subject is invalid, the
-// call ends at once with NATS_INVALID_ARG or NATS_INVALID_SUBJECT.
+// The stream drops a message whose ID it has seen within its `duplicate_window`. The ID is the
+// option `MsgId` or the header Nats-Msg-Id, and is random if both are missing. It consists of
+// printable ASCII characters other than the space. An invalid ID, two different IDs, or an invalid
+// subject end the call at once with NATS_INVALID_ARG or NATS_INVALID_SUBJECT.
 //
 // `first_sent_ms` is 0 for a new message. To resume a call that ended in doubt or was interrupted
-// by a crash, pass the same ID and the value of nats_Now() from before the first call. A resumed
-// call ends done or in doubt.
+// by a crash, pass the same ID, which must be your own, and the value of nats_Now() from before the
+// first call. A resumed call ends done or in doubt.
 //
 // Unless `ack` is NULL, it receives the acknowledgment, which you must destroy, or NULL if the
 // outcome is not DERRNO_DONE.
 //
-// Limits:
-//
-// - The stream forgets an ID after its `duplicate_window`, so nothing is resent after half of the
-//   window. An outage that lasts longer leaves the publish in doubt.
-// - A copy that a partition holds up for longer than the window, in a socket or in nats.c's
-//   reconnect buffer, is stored again.
-// - After a restart, the server has forgotten the IDs of messages that were already removed, so a
-//   publish to a work queue or an interest stream is not exactly-once.
-// - Servers before 2.15.3 can remember the ID of a message that they did not store.
+// A message in doubt is resent only during the first half of the window. After that, or if the
+// window cannot be read, the call stops with DERRNO_STOP_DEDUP_WINDOW. Concurrent calls from one
+// source file share the lookup of the window. See docs/systems/nats.md for the limits.
 static inline struct derrno_result derrno_jetstream_publish(const struct derrno_jetstream *js,
-                                                            const char *subject, const void *data,
-                                                            size_t size, const char *id,
+                                                            natsMsg *message,
+                                                            const jsPubOptions *options,
                                                             int64_t first_sent_ms, jsPubAck **ack) {
     const bool resumed = first_sent_ms != 0;
-    const uint32_t now = derrno_port_now_();
-    struct derrno_status lookup_error = derrno_from_native(0, 0);
-    struct derrno_publish_ call = {
-        js, subject, id, data, size, ack, now, now,
-        derrno_not_started_(DERRNO_STOP_NOT_IDEMPOTENT, lookup_error, resumed)};
-    struct derrno_retry_options options;
-    int32_t window = js->dedup_window_ms;
-    int64_t age = 0;
+    struct derrno_publish_ *const call =
+        DERRNO_CAST(struct derrno_publish_ *, calloc(1, sizeof *call));
+    natsStatus status = call ? NATS_INVALID_ARG : NATS_NO_MEMORY;
+    const char *note = DERRNO_NULL_;
+    struct derrno_result result;
+    jsPubOptions expected;
+    jsPubOptions_Init(&expected);
+    if (options) expected = *options;
     if (ack) *ack = DERRNO_NULL_;
-    if (!derrno_nats_is_subject_(subject) || !derrno_nats_is_id_(id) || size > INT_MAX ||
-        (size > 0 && !data) || !js->connection || !js->context) {
-        const int32_t error = derrno_nats_is_subject_(subject) ? DERRNO_NATS_INVALID_ARG
-                                                               : DERRNO_NATS_INVALID_SUBJECT;
-        const struct derrno_status status = derrno_from_native(DERRNO_DOMAIN_NATS, error);
-        return derrno_not_started_(DERRNO_STOP_NOT_RETRYABLE,
-                                   derrno_with_facts(status, DERRNO_FACT_NOT_SENT), resumed);
+    if (call && js->connection && js->context)
+        status = derrno_nats_copy_(&call->message, message, expected.MsgId, resumed, &note);
+    if (status == NATS_OK) {
+        call->context = js->context, call->window_ms = DERRNO_UNKNOWN_WINDOW_;
+        derrno_publish_set_running_(call, true);
+        result = derrno_publish_run_(js, call, &expected, derrno_publish_age_(first_sent_ms), ack);
+        derrno_publish_set_running_(call, false);
+    } else {
+        const struct derrno_status error =
+            derrno_from_native(DERRNO_DOMAIN_NATS, DERRNO_CAST(int32_t, status));
+        result = derrno_not_started_(DERRNO_STOP_NOT_RETRYABLE,
+                                     derrno_with_facts(error, DERRNO_FACT_NOT_SENT), resumed);
+        result.note = note;
     }
-    if (resumed) { // a time in the future shows that the clocks disagree, so the key may be old
-        const int64_t wall_clock = nats_Now();
-        const bool is_past = first_sent_ms > 0 && first_sent_ms <= wall_clock + 1;
-        age = is_past ? wall_clock - first_sent_ms : INT32_MAX;
-    } else if (window != 0) {
-        options = derrno_publish_options_(&call, DERRNO_OP_UNIQUE);
-        options.dedup_window_ms = window;
-        derrno_publish_send_(&call, options);
-        return call.result;
-    } else { // the window matters only once an attempt is in doubt
-        derrno_publish_send_(&call, derrno_publish_options_(&call, DERRNO_OP_SINGLE_WRITE));
-        if (call.result.stop_reason != DERRNO_STOP_NOT_IDEMPOTENT) return call.result;
-    }
-    if (window == 0 && (resumed || derrno_publish_options_(&call, 0).timeout_ms > 0))
-        window = derrno_publish_window_(&call, &lookup_error);
-    options = derrno_publish_options_(&call, DERRNO_OP_UNIQUE);
-    if (!resumed && options.timeout_ms == 0) {
-        call.result.stop_reason = DERRNO_STOP_DEADLINE;
-    } else if (window != 0) {
-        age += derrno_port_now_() - call.sent_at;
-        options.dedup_window_ms = window;
-        options.key_age_ms = age < 1 ? 1 : age < INT32_MAX ? DERRNO_CAST(int32_t, age) : INT32_MAX;
-        derrno_publish_send_(&call, options);
-    } else if (resumed) {
-        call.result.status = lookup_error;
-    }
-    return call.result;
+    if (call) natsMsg_Destroy(call->message);
+    free(call);
+    return result;
 }
 // vendor: end
 

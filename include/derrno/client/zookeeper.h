@@ -3,8 +3,8 @@
 // The adapter and the ready-made calls for libzookeeper. If zookeeper.h is not installed as
 // <zookeeper/zookeeper.h>, include it before this header.
 //
-// To write exactly once, use derrno_zookeeper_create_once() or derrno_zookeeper_set_locked(). Like
-// libzookeeper's blocking calls, they require -DTHREADED. To classify a call yourself:
+// To write exactly once, use derrno_zookeeper_multi(). Like libzookeeper's blocking calls, it
+// requires -DTHREADED. To classify a call yourself:
 //
 //     struct derrno_status code = DERRNO_ZOOKEEPER_CALL(zh, zoo_delete(zh, path, -1));
 #ifndef DERRNO_CLIENT_ZOOKEEPER_H
@@ -13,6 +13,7 @@
 #include <derrno/zookeeper.h>
 #include <errno.h>
 // vendor: if retry
+#include <derrno/client/hosted.h>
 #include <derrno/retry.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -57,24 +58,34 @@ static inline struct derrno_status derrno_from_zookeeper(zhandle_t *zh, int rc) 
 #ifdef THREADED
 // --- Writing exactly once ------------------------------------------------------------------------
 
-// A ZooKeeper client with the settings of its deployment. Only `handle` or `get_handle` is
-// required. Threads may share it. Do not make its calls in a watcher or a completion callback.
+// A ZooKeeper client with its settings. Only `receipts`, and `handle` or `get_handle`, are
+// required. Threads may share it, and you may copy it. Do not make its calls in a watcher or a
+// completion callback, or while you hold a mutex that those wait for: a response would be held up
+// for the session's timeout, and then count as lost.
 struct derrno_zookeeper {
     // With a fixed handle, a call stops when the session expires.
     zhandle_t *handle;
-    // If this is set, it is called before each request, and returns the handle to use instead. By
+    // If this is set, it is called before each attempt, and returns the handle to use instead. By
     // replacing a handle for which is_unrecoverable() is not ZOK, it lets a call continue in a new
     // session. Do not close a handle that another thread's call may still be using.
     zhandle_t *(*get_handle)(void *arg);
-    // The ACL of new nodes. NULL means ZOO_OPEN_ACL_UNSAFE.
+    // The absolute path, of at most 222 bytes, of a directory for nothing but receipts. It is
+    // created when it is first needed, and clients can share it.
+    const char *receipts;
+    // The ACL with which that directory and its parents are created. NULL means
+    // ZOO_OPEN_ACL_UNSAFE.
     const struct ACL_vector *acl;
+    // If `lock` is set, writes are applied only while that ephemeral node exists, and only in the
+    // session that created it, whose zoo_client_id(zh)->client_id is `lock_session`. Otherwise they
+    // fail with ZNONODE. If you delete the node yourself, make no more calls with this lock,
+    // because another client can then reuse its name while your session lasts.
+    const char *lock;
+    int64_t lock_session;
     // How long a call keeps retrying, or DERRNO_FOREVER. Zero means 30 seconds.
     int32_t timeout_ms;
-    // The DERRNO_FACT_* values that hold for every request.
-    uint32_t facts;
     // The servers' `jute.maxbuffer`. Zero means its default of 0xfffff bytes. A server drops the
-    // connection after a larger request, so the calls reject one. They count the paths, the ACL and
-    // the framing, but cannot see a chroot: subtract twice its length.
+    // connection after a larger request, so a call rejects one. libzookeeper does not reveal a
+    // chroot: subtract its length for each operation, the receipt and the lock.
     size_t max_request_size;
     // See struct derrno_retry_options.
     void (*on_retry)(uint32_t attempts, struct derrno_status last, void *arg);
@@ -82,171 +93,540 @@ struct derrno_zookeeper {
     void *arg;
 };
 
-// Internal: the arguments of a call.
-struct derrno_zookeeper_write_ {
-    const struct derrno_zookeeper *zk;
-    const char *path, *data;
-    size_t size;
+// The node that shows whether a write in doubt was applied; see derrno_zookeeper_settle().
+struct derrno_receipt {
+    char path[256];
 };
 
-static inline struct derrno_zookeeper_write_ derrno_zookeeper_arguments_(
-    const struct derrno_zookeeper *zk, const char *path, const void *data, size_t size) {
-    const struct derrno_zookeeper_write_ call = {
-        zk, path, size == 0 ? "" : DERRNO_CAST(const char *, data), size};
-    return call;
+// --- Internal: the arguments ---------------------------------------------------------------------
+
+#define DERRNO_ANY_VERSION_ (-1)
+#define DERRNO_LOST_VERSION_ (-2)
+
+// Returns the size of the UTF-8 character at `text`, or 0 if ZooKeeper forbids it in a path.
+static inline size_t derrno_zookeeper_character_(const char *text) {
+    const unsigned first = DERRNO_CAST(unsigned char, *text);
+    if (first < 0x7f) return first >= ' ';
+    if (first < 0xc0 || first >= 0xf0) return 0;
+    const size_t size = first < 0xe0 ? 2 : 3;
+    unsigned code = first & 0x1f;
+    for (size_t i = 1; i < size; i++) {
+        if ((text[i] & 0xc0) != 0x80) return 0;
+        code = code << 6 | DERRNO_CAST(unsigned, text[i] & 0x3f);
+    }
+    const unsigned least = size == 2 ? 0xa0 : 0x800;
+    return (code >= least && code < 0xd800) || (code > 0xf8ff && code < 0xfff0) ? size : 0;
 }
 
-static inline zhandle_t *derrno_zookeeper_handle_(const struct derrno_zookeeper *zk) {
-    return zk->get_handle ? zk->get_handle(zk->arg) : zk->handle;
+// zoo_amulti() corrupts its memory if a path is invalid. The server appends digits to a prefix.
+static inline bool derrno_zookeeper_is_path_(const char *path, bool is_prefix) {
+    if (!path || *path != '/') return false;
+    if (path[1] == '\0') return true;
+    while (*path == '/') {
+        const char *const name = ++path;
+        for (size_t size; *path != '/' && *path != '\0'; path += size) {
+            if ((size = derrno_zookeeper_character_(path)) == 0) return false;
+        }
+        const bool is_relative = path - name <= 2 && name + strspn(name, ".") == path; // or empty
+        if (is_relative && !(is_prefix && *path == '\0')) return false;
+    }
+    return true;
 }
 
-// Returns whether a path is absolute and has no empty name. libzookeeper checks its characters.
-static inline bool derrno_zookeeper_is_path_(const char *path) {
-    return path && *path == '/' && path[strlen(path) - 1] != '/' && !strstr(path, "//");
+static inline bool derrno_zookeeper_is_directory_(const char *path) {
+    const struct derrno_receipt *const receipt = DERRNO_NULL_;
+    return derrno_zookeeper_is_path_(path, false) && path[1] != '\0' &&
+           strlen(path) + 1 + DERRNO_ID_LENGTH_ < sizeof receipt->path;
 }
 
-// `other_bytes` is the size of the request without its header, the path and the data.
-static inline bool derrno_zookeeper_is_valid_(const struct derrno_zookeeper_write_ *call,
-                                              size_t other_bytes) {
-    const size_t header = 8, lengths = 2 * 4, default_limit = 0xfffff;
-    const size_t limit = call->zk->max_request_size ? call->zk->max_request_size : default_limit;
-    return derrno_zookeeper_is_path_(call->path) && call->data && call->size <= INT_MAX &&
-           header + lengths + strlen(call->path) + call->size + other_bytes <= limit;
+static inline bool derrno_zookeeper_is_create_(const zoo_op_t *op, int mode) {
+    return op->type == ZOO_CREATE_OP && (op->create_op.flags & mode) == mode;
 }
 
-static inline struct derrno_result derrno_zookeeper_bad_input_(bool resumed) {
-    const struct derrno_status status = derrno_from_zookeeper(DERRNO_NULL_, ZBADARGUMENTS);
-    return derrno_not_started_(DERRNO_STOP_NOT_RETRYABLE,
-                               derrno_with_facts(status, DERRNO_FACT_NOT_SENT), resumed);
+static inline uint64_t derrno_zookeeper_text_size_(const char *text) {
+    return sizeof(int32_t) + (text ? strlen(text) : 0);
 }
 
-static inline struct derrno_retry_options derrno_zookeeper_options_(
-    const struct derrno_zookeeper *zk, int operation, bool resumed) {
+// Returns the size of an operation in a request, or 0 if the operation is invalid.
+static inline uint64_t derrno_zookeeper_op_size_(const zoo_op_t *op) {
+    const uint64_t header = 9, number = sizeof(int32_t);
+    uint64_t size = header + number; // the version or the mode
+    const char *path, *data = "";
+    int length = 0;
+    if (op->type == ZOO_CREATE_OP) {
+        const struct ACL_vector *const acl = op->create_op.acl;
+        path = op->create_op.path, data = op->create_op.data, length = op->create_op.datalen;
+        size += 2 * number; // the lengths of the data and the ACL
+        for (int32_t i = 0; acl && i < acl->count; i++) {
+            size += number + derrno_zookeeper_text_size_(acl->data[i].id.scheme) +
+                    derrno_zookeeper_text_size_(acl->data[i].id.id);
+        }
+    } else if (op->type == ZOO_SETDATA_OP) {
+        path = op->set_op.path, data = op->set_op.data, length = op->set_op.datalen;
+        size += number;
+    } else if (op->type == ZOO_DELETE_OP || op->type == ZOO_CHECK_OP) {
+        path = op->type == ZOO_DELETE_OP ? op->delete_op.path : op->check_op.path;
+    } else {
+        return 0;
+    }
+    if (length < -1 || (length > 0 && !data)) return 0; // -1 means null
+    if (!derrno_zookeeper_is_path_(path, derrno_zookeeper_is_create_(op, ZOO_SEQUENCE))) return 0;
+    if (length > 0) size += DERRNO_CAST(uint64_t, length);
+    return size + derrno_zookeeper_text_size_(path);
+}
+
+// --- Internal: the transaction -------------------------------------------------------------------
+// zoo_multi() aborts the process if the server rejects the request as a whole, as it does when it
+// throttles a client, and it leaks memory if the connection is lost. zoo_amulti() does neither.
+
+// One request. It has its own buffers, because its response can arrive after the call has ended.
+struct derrno_zookeeper_request_ {
+    struct derrno_monitor_ monitor;
+    bool has_arrived, is_abandoned;
+    int rc;
+    zoo_op_t *ops;
+    zoo_op_result_t *results;
+    struct Stat *stats;
+    char *paths;
+};
+
+// One call, with the receipt and the session of its latest attempt.
+struct derrno_zookeeper_call_ {
+    const struct derrno_zookeeper *zk;
+    struct derrno_retry retry;
+    struct derrno_receipt receipt;
+    int64_t session;
+    zoo_op_t own_ops[2]; // the receipt's creation, and the lock's check if there is one
+    const zoo_op_t *ops; // the caller's, which follow those
+    size_t own_count, count; // `count` includes `own_count`
+    struct derrno_zookeeper_request_ *answered; // if the latest step has a result for each op
+    bool creates_ephemeral, has_lost_session;
+    const char *note;
+};
+
+static inline const zoo_op_t *derrno_zookeeper_op_(const struct derrno_zookeeper_call_ *call,
+                                                   size_t i) {
+    return i < call->own_count ? &call->own_ops[i] : &call->ops[i - call->own_count];
+}
+
+// Returns the size of the buffer for the path that an operation creates, or 0 if it has none.
+static inline size_t derrno_zookeeper_room_(const zoo_op_t *op) {
+    const bool has_buffer =
+        op->type == ZOO_CREATE_OP && op->create_op.buf && op->create_op.buflen > 0;
+    return has_buffer ? DERRNO_CAST(size_t, op->create_op.buflen) : 0;
+}
+
+static inline void derrno_zookeeper_free_(struct derrno_zookeeper_request_ *request) {
+    if (!request) return;
+    derrno_monitor_destroy_(&request->monitor);
+    free(request->ops), free(request->results), free(request->stats), free(request->paths);
+    free(request);
+}
+
+// Returns NULL if there is no memory.
+static inline struct derrno_zookeeper_request_ *derrno_zookeeper_allocate_(
+    const struct derrno_zookeeper_call_ *call) {
+    struct derrno_zookeeper_request_ *const it =
+        DERRNO_CAST(struct derrno_zookeeper_request_ *, calloc(1, sizeof *it));
+    size_t room = 1;
+    if (!it) return it;
+    for (size_t i = 0; i < call->count; i++) {
+        room += derrno_zookeeper_room_(derrno_zookeeper_op_(call, i));
+    }
+    derrno_monitor_init_(&it->monitor);
+    it->ops = DERRNO_CAST(zoo_op_t *, calloc(call->count, sizeof *it->ops));
+    it->results = DERRNO_CAST(zoo_op_result_t *, calloc(call->count, sizeof *it->results));
+    it->stats = DERRNO_CAST(struct Stat *, calloc(call->count, sizeof *it->stats));
+    char *path = it->paths = DERRNO_CAST(char *, malloc(room));
+    if (!it->ops || !it->results || !it->stats || !path) {
+        derrno_zookeeper_free_(it);
+        return DERRNO_NULL_;
+    }
+    for (size_t i = 0; i < call->count; i++) {
+        zoo_op_t *const op = &it->ops[i];
+        *op = *derrno_zookeeper_op_(call, i);
+        room = derrno_zookeeper_room_(op);
+        if (op->type == ZOO_SETDATA_OP && op->set_op.stat) op->set_op.stat = &it->stats[i];
+        if (op->type == ZOO_CREATE_OP) op->create_op.buf = room > 0 ? path : DERRNO_NULL_;
+        path += room;
+    }
+    return it;
+}
+
+static inline void derrno_zookeeper_complete_(int rc, const void *data) {
+    struct derrno_zookeeper_request_ *request;
+    memcpy(&request, &data, sizeof data); // libzookeeper has made the pointer const
+    derrno_monitor_lock_(&request->monitor);
+    const bool is_abandoned = request->is_abandoned;
+    request->has_arrived = true, request->rc = rc;
+    derrno_monitor_wake_(&request->monitor);
+    derrno_monitor_unlock_(&request->monitor);
+    if (is_abandoned) derrno_zookeeper_free_(request);
+}
+
+// Sends a request, waits for its result, and then frees it or stores it in `call->answered`.
+static inline int derrno_zookeeper_exchange_(struct derrno_zookeeper_call_ *call, zhandle_t *zh,
+                                             struct derrno_zookeeper_request_ *request) {
+    // libzookeeper gives up on a silent server sooner, unless its completion thread is blocked.
+    const uint32_t start = derrno_port_now_(), limit = DERRNO_CAST(uint32_t, zoo_recv_timeout(zh));
+    int rc = zoo_amulti(zh, DERRNO_CAST(int, call->count), request->ops, request->results,
+                        derrno_zookeeper_complete_, request);
+    derrno_monitor_lock_(&request->monitor);
+    while (rc == ZOK && !request->has_arrived && derrno_port_now_() - start < limit) {
+        derrno_monitor_wait_(&request->monitor);
+    }
+    const bool is_abandoned = request->is_abandoned = !request->has_arrived;
+    derrno_monitor_unlock_(&request->monitor);
+    if (is_abandoned) return rc == ZOK ? ZOPERATIONTIMEOUT : rc;
+    rc = request->rc;
+    // An error of the whole request is repeated in every result.
+    if (rc == ZOK || call->count == 1 || request->results[0].err != rc ||
+        request->results[1].err != rc) {
+        call->answered = request;
+    } else {
+        derrno_zookeeper_free_(request);
+    }
+    return rc;
+}
+
+// --- Internal: the receipts ----------------------------------------------------------------------
+// An empty receipt shows that its attempt was applied. One that has data was created alone, which
+// prevents its attempt from ever being applied.
+
+static inline int derrno_zookeeper_create_(zhandle_t *zh, const char *path, const char *data,
+                                           const struct ACL_vector *acl, int mode) {
+    const int ready = derrno_zookeeper_ready(zh), length = DERRNO_CAST(int, strlen(data));
+    return ready == ZOK ? zoo_create(zh, path, data, length, acl, mode, DERRNO_NULL_, 0) : ready;
+}
+
+static inline int derrno_zookeeper_create_parent_(const struct derrno_zookeeper *zk, zhandle_t *zh,
+                                                  char *path) {
+    const struct ACL_vector *const acl = zk->acl ? zk->acl : &ZOO_OPEN_ACL_UNSAFE;
+    char *const slash = strrchr(path, '/');
+    if (slash == path) return ZNONODE; // the chroot is missing
+    *slash = '\0';
+    int rc = derrno_zookeeper_create_(zh, path, "", acl, ZOO_PERSISTENT);
+    if (rc == ZNONODE && (rc = derrno_zookeeper_create_parent_(zk, zh, path)) == ZOK)
+        rc = derrno_zookeeper_create_(zh, path, "", acl, ZOO_PERSISTENT);
+    *slash = '/';
+    return rc == ZNODEEXISTS ? ZOK : rc;
+}
+
+static inline bool derrno_zookeeper_is_temporary_(zhandle_t *zh, int rc) {
+    return derrno_may_retry(derrno_classify(derrno_from_zookeeper(zh, rc)),
+                            DERRNO_OP_READ | DERRNO_OP_NEW_SESSION);
+}
+
+// ZooKeeper's errors do not name a node, so this one would seem to be about the caller's.
+static inline int derrno_zookeeper_blame_receipt_(struct derrno_zookeeper_call_ *call,
+                                                  zhandle_t *zh, int rc) {
+    if (rc != ZOK && !derrno_zookeeper_is_temporary_(zh, rc))
+        call->note = "a receipt cannot be created in the directory `receipts`";
+    return rc;
+}
+
+// Cancels the attempt, unless it has been applied. Returns an error, or ZOK and the answer.
+static inline int derrno_zookeeper_cancel_(struct derrno_zookeeper_call_ *call, zhandle_t *zh,
+                                           int mode, enum derrno_verification *answer) {
+    char *const path = call->receipt.path;
+    struct Stat receipt;
+    int rc = derrno_zookeeper_create_(zh, path, "canceled", &ZOO_READ_ACL_UNSAFE, mode);
+    if (rc == ZNONODE && (rc = derrno_zookeeper_create_parent_(call->zk, zh, path)) == ZOK)
+        rc = derrno_zookeeper_create_(zh, path, "canceled", &ZOO_READ_ACL_UNSAFE, mode);
+    *answer = DERRNO_RULED_OUT;
+    if (rc != ZNODEEXISTS) return derrno_zookeeper_blame_receipt_(call, zh, rc);
+    // A receipt never changes, so even a server that lags cannot give a wrong answer.
+    if ((rc = derrno_zookeeper_ready(zh)) != ZOK) return rc;
+    if ((rc = zoo_exists(zh, path, 0, &receipt)) != ZOK) {
+        *answer = DERRNO_NOT_FOUND;
+        return rc == ZNONODE ? ZOK : rc;
+    }
+    if (receipt.dataLength > 0) return ZOK;
+    *answer = DERRNO_FOUND;
+    // Such a write disappears when the server ends the session that made it.
+    const int64_t owner = receipt.ephemeralOwner;
+    return owner == 0 || owner == zoo_client_id(zh)->client_id ? ZOK : ZOPERATIONTIMEOUT;
+}
+
+// The deletion of a receipt. It outlives its call, so it cannot use the caller's settings.
+struct derrno_zookeeper_deletion_ {
+    zhandle_t *zh;
+    int attempts_left;
+    struct derrno_receipt receipt;
+};
+
+// Sends a deletion if the previous one was lost. This also runs on the completion thread, which
+// must not sleep, so a count limits the attempts. A receipt that is left over is harmless.
+static inline void derrno_zookeeper_repeat_deletion_(int rc, const void *data) {
+    struct derrno_zookeeper_deletion_ *deletion;
+    memcpy(&deletion, &data, sizeof data); // libzookeeper has made the pointer const
+    const bool was_lost = rc == ZCONNECTIONLOSS || rc == ZOPERATIONTIMEOUT;
+    if (!was_lost || deletion->attempts_left-- == 0 ||
+        zoo_adelete(deletion->zh, deletion->receipt.path, DERRNO_ANY_VERSION_,
+                    derrno_zookeeper_repeat_deletion_, deletion) != ZOK) {
+        free(deletion);
+    }
+}
+
+static inline void derrno_zookeeper_delete_receipt_(const struct derrno_zookeeper_call_ *call,
+                                                    zhandle_t *zh) {
+    const struct derrno_zookeeper_deletion_ first = {zh, 10, call->receipt};
+    void *const deletion = malloc(sizeof first);
+    if (deletion)
+        derrno_zookeeper_repeat_deletion_(ZCONNECTIONLOSS, memcpy(deletion, &first, sizeof first));
+}
+
+// --- Internal: the loop --------------------------------------------------------------------------
+
+static inline zhandle_t *derrno_zookeeper_begin_step_(struct derrno_zookeeper_call_ *call) {
+    call->note = DERRNO_NULL_;
+    derrno_zookeeper_free_(call->answered);
+    call->answered = DERRNO_NULL_;
+    return call->zk->get_handle ? call->zk->get_handle(call->zk->arg) : call->zk->handle;
+}
+
+// Sends the transaction with a new receipt, unless it returns an error with DERRNO_FACT_NOT_SENT.
+static inline struct derrno_status derrno_zookeeper_send_(struct derrno_zookeeper_call_ *call,
+                                                          zhandle_t *zh) {
+    const struct derrno_zookeeper *const zk = call->zk;
+    const char *const lost_lock = "the lock has been lost";
+    struct derrno_zookeeper_request_ *request = DERRNO_NULL_;
+    int rc = derrno_zookeeper_ready(zh);
+    if (rc == ZOK) {
+        call->session = zoo_client_id(zh)->client_id;
+        if (zk->lock && call->session != zk->lock_session) {
+            rc = ZNONODE, call->note = lost_lock;
+        } else if (!derrno_random_id_(strrchr(call->receipt.path, '/') + 1)) {
+            rc = ZSYSTEMERROR, call->note = DERRNO_NO_ID_NOTE_;
+        } else if (!(request = derrno_zookeeper_allocate_(call))) {
+            rc = ENOMEM;
+        }
+    }
+    if (rc != ZOK) return derrno_with_facts(derrno_from_zookeeper(zh, rc), DERRNO_FACT_NOT_SENT);
+    rc = derrno_zookeeper_exchange_(call, zh, request);
+    if (call->answered) {
+        derrno_zookeeper_blame_receipt_(call, zh, call->answered->results[0].err);
+        if (zk->lock && call->answered->results[1].err == ZNONODE) call->note = lost_lock;
+    }
+    return derrno_from_zookeeper(zh, rc);
+}
+
+static inline void derrno_zookeeper_attempt_(struct derrno_zookeeper_call_ *call) {
+    zhandle_t *zh = derrno_zookeeper_begin_step_(call);
+    struct derrno_status status = derrno_zookeeper_send_(call, zh);
+    if (call->answered && call->answered->results[0].err == ZNONODE) {
+        zh = derrno_zookeeper_begin_step_(call);
+        const int rc = derrno_zookeeper_create_parent_(call->zk, zh, call->receipt.path);
+        status = derrno_zookeeper_blame_receipt_(call, zh, rc) == ZOK
+                     ? derrno_zookeeper_send_(call, zh)
+                     : derrno_with_facts(derrno_from_zookeeper(zh, rc), DERRNO_FACT_NOT_SENT);
+    }
+    derrno_retry_report(&call->retry, status);
+    if (derrno_succeeded(status)) derrno_zookeeper_delete_receipt_(call, zh);
+}
+
+static inline enum derrno_verification derrno_zookeeper_verify_(const struct derrno_retry *retry,
+                                                                void *arg) {
+    struct derrno_zookeeper_call_ *const call = DERRNO_CAST(struct derrno_zookeeper_call_ *, arg);
+    zhandle_t *const zh = derrno_zookeeper_begin_step_(call);
+    enum derrno_verification answer = DERRNO_NOT_FOUND;
+    int rc = derrno_zookeeper_ready(zh);
+    const bool is_sender = rc == ZOK && zoo_client_id(zh)->client_id == call->session;
+    (void)retry;
+    // The server rejects the requests of a session that has ended, so a cancellation has to last
+    // only as long as the session that sent the attempt.
+    const int mode = is_sender ? ZOO_EPHEMERAL : ZOO_PERSISTENT;
+    if (rc == ZOK) rc = derrno_zookeeper_cancel_(call, zh, mode, &answer);
+    if (rc == ZOK && answer != DERRNO_FOUND) return answer;
+    if (rc == ZOK && (is_sender || !call->creates_ephemeral)) {
+        derrno_zookeeper_delete_receipt_(call, zh);
+        return DERRNO_FOUND;
+    }
+    if (rc == ZOK) {
+        call->note = "the write was applied, but its ephemeral node is gone";
+    } else if (call->zk->get_handle || derrno_zookeeper_ready(zh) != ZINVALIDSTATE) {
+        return derrno_zookeeper_is_temporary_(zh, rc) ? DERRNO_UNREACHABLE : DERRNO_NOT_FOUND;
+    }
+    call->has_lost_session = true;
+    derrno_retry_cancel(&call->retry);
+    return DERRNO_PENDING;
+}
+
+static inline void derrno_zookeeper_on_retry_(uint32_t attempts, struct derrno_status last,
+                                              void *arg) {
+    const struct derrno_zookeeper *const zk = DERRNO_CAST(struct derrno_zookeeper_call_ *, arg)->zk;
+    if (zk->on_retry) zk->on_retry(attempts, last, zk->arg);
+}
+
+// Initializes a call, and returns the options of its loop.
+static inline struct derrno_retry_options derrno_zookeeper_init_(
+    struct derrno_zookeeper_call_ *call, const struct derrno_zookeeper *zk, int operation) {
     struct derrno_retry_options options;
+    memset(call, 0, sizeof *call);
+    call->zk = zk;
     memset(&options, 0, sizeof options);
     options.timeout_ms = derrno_call_timeout_(zk->timeout_ms);
-    options.operation = operation;
-    options.facts = zk->facts;
-    options.resumed = resumed;
+    options.operation = operation | (zk->get_handle ? DERRNO_OP_NEW_SESSION : 0);
+    options.on_retry = derrno_zookeeper_on_retry_;
+    options.arg = call;
     return options;
 }
 
-// Starts an attempt. Returns a connected handle, or reports the attempt and returns NULL.
-static inline zhandle_t *derrno_zookeeper_start_(const struct derrno_zookeeper *zk,
-                                                 struct derrno_retry *retry) {
-    const uint32_t earlier = derrno_retry_attempts(retry) - 1;
-    if (zk->on_retry && earlier > 0) zk->on_retry(earlier, derrno_retry_status(retry), zk->arg);
-    zhandle_t *const zh = derrno_zookeeper_handle_(zk);
-    const int ready = derrno_zookeeper_ready(zh);
-    if (ready == ZOK) return zh;
-    derrno_retry_report_unsent(retry, derrno_from_zookeeper(zh, ready));
-    return DERRNO_NULL_;
+static inline struct derrno_result derrno_zookeeper_refuse_(const char *note, bool resumed) {
+    const struct derrno_status status = derrno_from_zookeeper(DERRNO_NULL_, ZBADARGUMENTS);
+    struct derrno_result result = derrno_not_started_(
+        DERRNO_STOP_NOT_RETRYABLE, derrno_with_facts(status, DERRNO_FACT_NOT_SENT), resumed);
+    result.note = note;
+    return result;
 }
 
-static inline void derrno_zookeeper_ignore_(int result, const char *path, const void *data) {
-    (void)result, (void)path, (void)data;
-}
-
-// Reads the node to find out who created it.
-static inline enum derrno_verification derrno_zookeeper_find_node_(const struct derrno_retry *retry,
-                                                                   void *arg) {
-    const struct derrno_zookeeper_write_ *const call =
-        DERRNO_CAST(const struct derrno_zookeeper_write_ *, arg);
-    zhandle_t *const zh = derrno_zookeeper_handle_(call->zk);
-    char *const stored = DERRNO_CAST(char *, malloc(call->size + 1));
-    int length = DERRNO_CAST(int, call->size);
-    struct Stat node;
-    if (!stored) return DERRNO_UNREACHABLE;
-    // Sync first, so that the read sees every committed write.
-    struct derrno_status status = DERRNO_ZOOKEEPER_CALL(
-        zh, zoo_async(zh, call->path, derrno_zookeeper_ignore_, DERRNO_NULL_));
-    memset(&node, 0, sizeof node);
-    if (derrno_succeeded(status))
-        status = DERRNO_ZOOKEEPER_CALL(zh, zoo_get(zh, call->path, 0, stored, &length, &node));
-    const bool is_ours = derrno_succeeded(status) && node.ephemeralOwner == 0 &&
-                         DERRNO_CAST(size_t, node.dataLength) == call->size &&
-                         memcmp(stored, call->data, call->size) == 0;
-    free(stored);
-    if (is_ours) return DERRNO_FOUND;
-    // Other data shows that another client created the node only if nobody has changed it.
-    if (derrno_succeeded(status)) return node.version == 0 ? DERRNO_RULED_OUT : DERRNO_NOT_FOUND;
-    if (DERRNO_IS(status, ZOOKEEPER, NONODE)) return DERRNO_NOT_FOUND;
-    const int reading = DERRNO_OP_READ | (retry->operation_ & DERRNO_OP_NEW_SESSION);
-    if (derrno_may_retry(derrno_classify(status), reading)) return DERRNO_UNREACHABLE;
-    return DERRNO_CAST(enum derrno_verification, 0); // any other value settles nothing
-}
-
-// Creates a persistent node with `size` bytes of data exactly once, even if replies are lost. Its
-// parent must exist. The data should identify the request: if the node exists, the call is done if
-// it has the same data, and otherwise fails with ZNODEEXISTS.
-//
-// Set `resumed` to repeat a call that ended in doubt or was interrupted by a crash. If the path is
-// relative or has an empty name, or the request is too large, the call ends at once with
-// ZBADARGUMENTS.
-//
-// Limits:
-//
-// - A node that is deleted before a resend is created again.
-// - If the node exists, the call ends in doubt if it may not read the node, or if a reply was lost
-//   and the data has been changed since.
-static inline struct derrno_result derrno_zookeeper_create_once(const struct derrno_zookeeper *zk,
-                                                                const char *path, const void *data,
-                                                                size_t size, bool resumed) {
-    struct derrno_zookeeper_write_ call = derrno_zookeeper_arguments_(zk, path, data, size);
-    const struct ACL_vector *const acl = zk->acl ? zk->acl : &ZOO_OPEN_ACL_UNSAFE;
-    struct derrno_retry_options options = derrno_zookeeper_options_(
-        zk, DERRNO_OP_UNIQUE | (zk->get_handle ? DERRNO_OP_NEW_SESSION : 0), resumed);
-    struct derrno_retry retry;
-    size_t other_bytes = 2 * 4; // the ACL's length and the flags
-    for (int32_t i = 0; i < acl->count; i++) { // the permissions, and two strings with lengths
-        other_bytes += 3 * 4 + strlen(acl->data[i].id.scheme) + strlen(acl->data[i].id.id);
+// Adds the receipt and the lock to the caller's operations. Returns what is invalid, or NULL.
+static inline const char *derrno_zookeeper_prepare_(struct derrno_zookeeper_call_ *call, int count,
+                                                    const zoo_op_t *ops) {
+    const struct derrno_zookeeper *const zk = call->zk;
+    const uint64_t header_and_end = 8 + 9, default_limit = 0xfffff;
+    bool outlasts_session = false;
+    uint64_t size = header_and_end;
+    if (count < 0 || (count > 0 && !ops)) return "`count` or `ops` is invalid";
+    if (!derrno_zookeeper_is_directory_(zk->receipts)) return "`receipts` is invalid";
+    if (zk->lock && (zk->lock_session == 0 || !derrno_zookeeper_is_path_(zk->lock, false)))
+        return "`lock` or `lock_session` is invalid";
+    for (int i = 0; i < count; i++) {
+        const bool is_ephemeral = derrno_zookeeper_is_create_(&ops[i], ZOO_EPHEMERAL);
+        call->creates_ephemeral |= is_ephemeral;
+        outlasts_session |= !is_ephemeral && ops[i].type != ZOO_CHECK_OP;
     }
-    if (!derrno_zookeeper_is_valid_(&call, other_bytes))
-        return derrno_zookeeper_bad_input_(resumed);
-    options.dedup_window_ms = DERRNO_FOREVER;
-    options.verify = derrno_zookeeper_find_node_;
-    options.arg = &call;
-    DERRNO_RETRY_WITH(&retry, options) {
-        zhandle_t *const zh = derrno_zookeeper_start_(zk, &retry);
-        if (!zh) continue;
-        const int rc =
-            zoo_create(zh, path, call.data, DERRNO_CAST(int, size), acl, 0, DERRNO_NULL_, 0);
-        derrno_retry_report(&retry, derrno_from_zookeeper(zh, rc));
+    // If the end of the session undoes the whole write, the receipt goes too, so it is repeated.
+    const int mode = call->creates_ephemeral && !outlasts_session ? ZOO_EPHEMERAL : ZOO_PERSISTENT;
+    snprintf(call->receipt.path, sizeof call->receipt.path, "%s/%0*d", zk->receipts,
+             DERRNO_ID_LENGTH_, 0);
+    zoo_create_op_init(&call->own_ops[call->own_count++], call->receipt.path, "", 0,
+                       &ZOO_READ_ACL_UNSAFE, mode, DERRNO_NULL_, 0);
+    if (zk->lock)
+        zoo_check_op_init(&call->own_ops[call->own_count++], zk->lock, DERRNO_ANY_VERSION_);
+    call->ops = ops, call->count = call->own_count + DERRNO_CAST(size_t, count);
+    for (size_t i = 0; i < call->count; i++) {
+        const uint64_t op_size = derrno_zookeeper_op_size_(derrno_zookeeper_op_(call, i));
+        if (op_size == 0) return "an operation has an invalid path, type or data";
+        size += op_size;
     }
-    return derrno_retry_result(&retry);
+    const uint64_t limit = zk->max_request_size ? zk->max_request_size : default_limit;
+    return size <= limit && size <= INT_MAX ? DERRNO_NULL_ : "the request is too large";
 }
 
-// Sets a node's data only while a lock is held. `lock` is the full path of the ephemeral sequential
-// node with which the caller won the lock. The server checks it in the same transaction, so a
-// former holder cannot write. If either node is missing, the call fails with ZNONODE.
-//
-// The other arguments are those of derrno_zookeeper_create_once().
-//
-// Limits:
-//
-// - If a reply is lost and the lock is then lost too, the call ends in doubt: the data may have
-//   been set, but only while the lock was held.
-// - A resend sets the data again, so make one call at a time for each node.
-static inline struct derrno_result derrno_zookeeper_set_locked(const struct derrno_zookeeper *zk,
-                                                               const char *lock, const char *path,
-                                                               const void *data, size_t size,
-                                                               bool resumed) {
-    const struct derrno_zookeeper_write_ call = derrno_zookeeper_arguments_(zk, path, data, size);
-    const size_t framing = 3 * 9 + 3 * 4; // three step headers, two versions and the lock's length
-    struct derrno_retry retry;
-    zoo_op_t steps[2];
-    zoo_op_result_t results[2];
-    if (!derrno_zookeeper_is_path_(lock) ||
-        !derrno_zookeeper_is_valid_(&call, framing + strlen(lock)))
-        return derrno_zookeeper_bad_input_(resumed);
-    zoo_check_op_init(&steps[0], lock, -1);
-    zoo_set_op_init(&steps[1], path, call.data, DERRNO_CAST(int, size), -1, DERRNO_NULL_);
-    DERRNO_RETRY_WITH(&retry, derrno_zookeeper_options_(zk, DERRNO_OP_IDEMPOTENT, resumed)) {
-        zhandle_t *const zh = derrno_zookeeper_start_(zk, &retry);
-        if (!zh) continue;
-        derrno_retry_report(&retry, derrno_from_zookeeper(zh, zoo_multi(zh, 2, steps, results)));
+// Fills the buffers of one of the caller's operations, and returns its result. `answer` is NULL if
+// there was no response.
+static inline zoo_op_result_t derrno_zookeeper_deliver_(const zoo_op_t *op,
+                                                        const zoo_op_result_t *answer,
+                                                        enum derrno_outcome outcome) {
+    zoo_op_result_t result = {answer ? answer->err : ZOK, DERRNO_NULL_, 0, DERRNO_NULL_};
+    const size_t room = derrno_zookeeper_room_(op);
+    if (outcome == DERRNO_IN_DOUBT) result.err = ZCONNECTIONLOSS;
+    if (outcome == DERRNO_FAILED) {
+        if (!answer) result.err = ZRUNTIMEINCONSISTENCY; // "did not run"
+    } else if (op->type == ZOO_SETDATA_OP && op->set_op.stat) {
+        memset(op->set_op.stat, 0, sizeof *op->set_op.stat);
+        op->set_op.stat->version = DERRNO_LOST_VERSION_;
+        if (answer && answer->stat) *(result.stat = op->set_op.stat) = *answer->stat;
+    } else if (room > 0) {
+        const bool is_known =
+            outcome == DERRNO_DONE && !derrno_zookeeper_is_create_(op, ZOO_SEQUENCE);
+        const char *path = is_known ? op->create_op.path : "";
+        if (answer && answer->value) path = answer->value;
+        if (*path) result.value = op->create_op.buf, result.valuelen = op->create_op.buflen;
+        const size_t length = strlen(path) < room ? strlen(path) : room - 1;
+        memmove(op->create_op.buf, path, length);
+        op->create_op.buf[length] = '\0';
     }
-    return derrno_retry_result(&retry);
+    return result;
+}
+
+// --- The calls -----------------------------------------------------------------------------------
+
+// Like zoo_multi(), but applies the transaction exactly once, even if responses are lost. It
+// creates a small node, its receipt, in the same transaction, and deletes it afterward. If the
+// session ends during the call, a transaction that only creates ephemeral nodes is repeated in the
+// next one.
+//
+// Unless `results` is NULL, all `count` results are set, whatever the outcome:
+//
+// - DERRNO_DONE: they are those of zoo_multi(), unless the response was lost. Then a Stat and the
+//   path of a sequential node are unknown: `stat` and `value` are NULL. In the operation's own
+//   buffers, the path is empty, and the Stat has the version -2, which matches no node's.
+// - DERRNO_FAILED: `status` is the error, and so is the `err` of the operation that failed. If no
+//   operation has that error, it concerns the whole call, and ZNONODE means that the lock is lost
+//   or the chroot is missing. `note` has the details.
+// - DERRNO_IN_DOUBT: each `err` is ZCONNECTIONLOSS, and the buffers are marked as above. This
+//   happens if an outage outlasts the timeout, or with DERRNO_STOP_SESSION_LOST if the call cannot
+//   open a new session, or created an ephemeral node among other changes and has lost that node.
+//
+// Unless `receipt` is NULL, it receives the argument for derrno_zookeeper_settle() if the outcome
+// is in doubt, and otherwise an empty path.
+//
+// If a path is invalid or the request is too large, the call fails with ZBADARGUMENTS before
+// anything is sent. The same applies to a container or a node with a TTL, which zoo_multi() cannot
+// create. See docs/systems/zookeeper.md for the limits.
+static inline struct derrno_result derrno_zookeeper_multi(const struct derrno_zookeeper *zk,
+                                                          int count, const zoo_op_t *ops,
+                                                          zoo_op_result_t *results,
+                                                          struct derrno_receipt *receipt) {
+    struct derrno_zookeeper_call_ call;
+    struct derrno_retry_options options = derrno_zookeeper_init_(&call, zk, DERRNO_OP_SINGLE_WRITE);
+    const char *const mistake = derrno_zookeeper_prepare_(&call, count, ops);
+    struct derrno_result result = derrno_zookeeper_refuse_(mistake, false);
+    if (!mistake) {
+        options.verify = derrno_zookeeper_verify_;
+        DERRNO_RETRY_WITH(&call.retry, options) derrno_zookeeper_attempt_(&call);
+        result = derrno_retry_result(&call.retry);
+        result.note = call.note;
+        if (call.has_lost_session) result.stop_reason = DERRNO_STOP_SESSION_LOST;
+    }
+    const zoo_op_result_t *const answers =
+        call.answered ? call.answered->results + call.own_count : DERRNO_NULL_;
+    for (int i = 0; ops && i < count; i++) {
+        const zoo_op_result_t each =
+            derrno_zookeeper_deliver_(&ops[i], answers ? &answers[i] : answers, result.outcome);
+        if (results) results[i] = each;
+    }
+    derrno_zookeeper_free_(call.answered);
+    if (result.outcome != DERRNO_IN_DOUBT) call.receipt.path[0] = '\0';
+    if (receipt) *receipt = call.receipt;
+    return result;
+}
+
+// Finds out what became of the write in doubt whose receipt has this path. DERRNO_DONE means that
+// it was applied. DERRNO_FAILED means that it was not and never will be, so you can make it again.
+// The outcome stays in doubt if the call cannot find out, or if `receipt` is NULL or is not a
+// receipt in the directory of `zk`.
+//
+// The call sends no write of yours and keeps the receipt, so it can be repeated, even by another
+// process.
+static inline struct derrno_result derrno_zookeeper_settle(const struct derrno_zookeeper *zk,
+                                                           const char *receipt) {
+    struct derrno_zookeeper_call_ call;
+    struct derrno_retry_options options = derrno_zookeeper_init_(&call, zk, DERRNO_OP_IDEMPOTENT);
+    enum derrno_verification answer = DERRNO_NOT_FOUND;
+    const size_t start = derrno_zookeeper_is_directory_(zk->receipts) ? strlen(zk->receipts) : 0;
+    if (start == 0 || !receipt || strlen(receipt) != start + 1 + DERRNO_ID_LENGTH_ ||
+        memcmp(receipt, zk->receipts, start) != 0 || receipt[start] != '/' ||
+        strspn(receipt + start + 1, "0123456789abcdef") != DERRNO_ID_LENGTH_) {
+        return derrno_zookeeper_refuse_("the path is not a receipt in `receipts`", true);
+    }
+    snprintf(call.receipt.path, sizeof call.receipt.path, "%s", receipt);
+    options.resumed = true;
+    DERRNO_RETRY_WITH(&call.retry, options) {
+        zhandle_t *const zh = derrno_zookeeper_begin_step_(&call);
+        int rc = derrno_zookeeper_cancel_(&call, zh, ZOO_PERSISTENT, &answer);
+        if (rc == ZOK && answer == DERRNO_NOT_FOUND) rc = ZOPERATIONTIMEOUT;
+        derrno_retry_report(&call.retry, derrno_from_zookeeper(zh, rc));
+    }
+    struct derrno_result result = derrno_retry_result(&call.retry);
+    result.note = call.note;
+    if (result.outcome == DERRNO_DONE && answer == DERRNO_RULED_OUT) {
+        result.outcome = DERRNO_FAILED, result.stop_reason = DERRNO_STOP_CANCELLED;
+        memset(&result.status, 0, sizeof result.status);
+    }
+    return result;
 }
 #endif // THREADED
 // vendor: end

@@ -299,7 +299,7 @@ impl Drop for Publisher {
 }
 
 #[test]
-fn the_c_publish_rejects_bad_input_and_respects_the_window() {
+fn the_c_publish_sends_headers_and_respects_the_window() {
     for program in programs("nats/calls.c", "nats --retry", &["-lnats"]) {
         let (_server, port, _) = start("calls", "full", FULL);
         let cases = root("tests/data/cases");
@@ -375,7 +375,7 @@ fn the_nats_example_retries_only_when_it_is_safe() {
         publisher.send(&format!("{name}.x one id"));
         let output = publisher.end();
         assert!(
-            output.contains(": in doubt after 1 attempt (") && output.contains("NATS_TIMEOUT"),
+            output.contains(": in doubt after ") && output.contains("`dedup_window_ms`"),
             "{output}"
         );
         drop(silent);

@@ -1,90 +1,245 @@
-// Tests the ready-made calls. Arguments: the server's address and the directory of the cases.
+// Tests what the explorer cannot see of the ready-made calls. Arguments: the address of a server
+// that requires authentication, and the directory of the cases.
 #include <derrno/client/zookeeper.h>
+#include <sys/wait.h>
 
 #include "../../../tests/programs/c/cases.h"
 #include "../../../tests/programs/c/check.h"
 #include "process.h"
 
+#define FAILS_WITH(result, code) \
+    ((result).outcome == DERRNO_FAILED && DERRNO_IS((result).status, ZOOKEEPER, code))
+
+static const char *address;
 static char large[1 << 20];
-static struct derrno_zookeeper zk;
+static struct derrno_zookeeper zk = {.receipts = "/app/receipts"};
+
+static zhandle_t *anonymous(const char *chroot) {
+    char servers[100];
+    snprintf(servers, sizeof servers, "%s%s", address, chroot);
+    zhandle_t *const zh = zookeeper_init(servers, NULL, 60000, NULL, NULL, 0);
+    UNTIL("the handle connects", derrno_zookeeper_ready(zh) == ZOK);
+    return zh;
+}
+
+static zhandle_t *connected(const char *chroot) {
+    zhandle_t *const zh = anonymous(chroot);
+    zoo_add_auth(zh, "digest", "user:password", (int)strlen("user:password"), NULL, NULL);
+    return zh;
+}
 
 static zhandle_t *no_request_expected(void *arg) {
     CHECK_CASE(arg != NULL);
     return NULL;
 }
 
+static zoo_op_t creation(const char *path, int mode) {
+    zoo_op_t op;
+    zoo_create_op_init(&op, path, NULL, -1, &ZOO_OPEN_ACL_UNSAFE, mode, NULL, 0);
+    return op;
+}
+
+static struct derrno_result commit(const struct derrno_zookeeper *with, zoo_op_t op) {
+    return derrno_zookeeper_multi(with, 1, &op, NULL, NULL);
+}
+
+static bool exists(const char *path) { return zoo_exists(zk.handle, path, 0, NULL) == ZOK; }
+
+static int children(const char *path) {
+    struct Stat stat;
+    return zoo_exists(zk.handle, path, 0, &stat) == ZOK ? stat.numChildren : -1;
+}
+
+static void is_refused(const struct derrno_zookeeper *with, zoo_op_t op) {
+    const zoo_op_t ops[] = {creation("/valid", ZOO_PERSISTENT), op};
+    zoo_op_result_t results[2] = {{0}};
+    struct derrno_receipt receipt = {"stale"};
+    const struct derrno_result result = derrno_zookeeper_multi(with, 2, ops, results, &receipt);
+    CHECK_CASE(FAILS_WITH(result, BADARGUMENTS) && result.attempts == 0 && result.note);
+    CHECK_CASE(results[0].err != ZOK && results[1].err != ZOK && receipt.path[0] == '\0');
+}
+
 static void bad_input(void) {
-    const struct derrno_zookeeper unused = {.get_handle = no_request_expected, .timeout_ms = 1};
-    if (!is(cell[0], "create_once") && !is(cell[0], "set_locked")) {
-        // The NATS test has `publish`, and C does not have the other calls.
-        if (!strstr(" publish create create_sequential_once claim ", cell[0])) unknown_case();
+    struct derrno_zookeeper unused = {.get_handle = no_request_expected, .timeout_ms = 1};
+    // The NATS test has `publish`, and C has no calls for buckets.
+    if (!is(cell[0], "multi")) {
+        if (!strstr(" publish create update ", cell[0])) unknown_case();
         return;
     }
+    unused.receipts = is(cell[1], "receipts") ? cell[2] : "/receipts";
+    const char *path = is(cell[1], "path") ? cell[2] : "/node";
     const bool is_large = is(cell[2], "<over_limit>");
     const bool is_null = is(cell[2], "<wrong_type>"); // in C, text is bytes, but NULL is not
-    if (!is(cell[1], "path") && !is_large && !is_null) unknown_case();
-    const char *path = is(cell[1], "path") ? cell[2] : "/node", *data = is_null ? NULL : large;
-    const size_t size = is_large ? sizeof large : 1;
-    for (int resumed = 0; resumed <= 1; resumed++) {
-        const struct derrno_result result =
-            is(cell[0], "create_once")
-                ? derrno_zookeeper_create_once(&unused, path, data, size, resumed)
-                : derrno_zookeeper_set_locked(&unused, "/lock", path, data, size, resumed);
-        CHECK_CASE(result.outcome == (resumed ? DERRNO_IN_DOUBT : DERRNO_FAILED));
-        CHECK_CASE(DERRNO_IS(result.status, ZOOKEEPER, BADARGUMENTS));
+    if (is(cell[1], "data") && !is_large && !is_null) unknown_case();
+    const char *data = is_null ? NULL : large;
+    const int size = is_large ? (int)sizeof large : 1;
+    zoo_op_t op;
+    zoo_create_op_init(&op, path, data, size, &ZOO_OPEN_ACL_UNSAFE, ZOO_PERSISTENT, NULL, 0);
+    is_refused(&unused, op);
+    zoo_set_op_init(&op, path, data, size, -1, NULL);
+    is_refused(&unused, op);
+    if (is(cell[1], "data")) return;
+    zoo_delete_op_init(&op, path, -1);
+    is_refused(&unused, op);
+    zoo_check_op_init(&op, path, -1);
+    is_refused(&unused, op);
+    unused.lock = path, unused.lock_session = 1;
+    is_refused(&unused, creation("/node", ZOO_PERSISTENT));
+}
+
+static void paths_are_checked_as_the_server_checks_them(void) {
+    const char *const names[] = {
+        "",       ".",        "..",           "...",          ".a",           "\x1f",
+        " ",      "~",        "\x7f",         "\xc2\x9f",     "\xc2\xa0",     "\xc2",
+        "\x80",   "\xc0\xaf", "\xe0\x82\xa0", "\xed\x9f\xbf", "\xee\x80\x80", "\xef\xa3\xbf",
+        "./a",    "/a",       "\xef\xa4\x80", "\xef\xbf\xaf", "\xef\xbf\xb0", "\xf0\x9f\x98\x80"};
+    CHECK(commit(&zk, creation("/names", ZOO_PERSISTENT)).outcome == DERRNO_DONE);
+    for (size_t i = 0; i < 2 * sizeof names / sizeof *names; i++) {
+        const int mode = i % 2 ? ZOO_PERSISTENT_SEQUENTIAL : ZOO_PERSISTENT;
+        char path[30];
+        snprintf(path, sizeof path, "/names/%s", names[i / 2]);
+        const struct derrno_result result = commit(&zk, creation(path, mode));
+        if (result.outcome == DERRNO_DONE) continue;
+        CHECK(FAILS_WITH(result, BADARGUMENTS) && result.attempts == 0);
+        CHECK(zoo_create(zk.handle, path, "", 0, &ZOO_OPEN_ACL_UNSAFE, mode, NULL, 0) != ZOK);
+    }
+    is_refused(&zk, creation(NULL, ZOO_PERSISTENT));
+    is_refused(&zk, creation("/container", ZOO_CONTAINER));
+    is_refused(&zk, creation("/ttl", ZOO_PERSISTENT_WITH_TTL));
+    CHECK(FAILS_WITH(derrno_zookeeper_multi(&zk, 1, NULL, NULL, NULL), BADARGUMENTS));
+    CHECK(derrno_zookeeper_multi(&zk, 0, NULL, NULL, NULL).outcome == DERRNO_DONE);
+}
+
+static void results_are_those_of_the_client(const struct derrno_zookeeper *with) {
+    char path[30];
+    struct Stat stat;
+    zoo_op_t ops[3] = {creation("/node", ZOO_PERSISTENT)};
+    zoo_op_result_t results[3];
+    zoo_create_op_init(&ops[1], "/node/", "", 0, &ZOO_OPEN_ACL_UNSAFE, ZOO_SEQUENCE, path, 30);
+    zoo_set_op_init(&ops[2], "/node", "x", 1, 0, &stat);
+    CHECK(derrno_zookeeper_multi(with, 3, ops, results, NULL).outcome == DERRNO_DONE);
+    CHECK_STR(results[1].value, "/node/0000000000");
+    CHECK(results[2].err == ZOK && results[2].stat == &stat && stat.version == 1);
+    const struct derrno_result result = derrno_zookeeper_multi(with, 2, ops + 1, results, NULL);
+    CHECK(FAILS_WITH(result, BADVERSION) && !result.note);
+    CHECK(results[0].err == ZOK && !results[0].value && results[1].err == ZBADVERSION);
+}
+
+static void a_chroot_contains_the_receipts(void) {
+    CHECK(commit(&zk, creation("/root", ZOO_PERSISTENT)).outcome == DERRNO_DONE);
+    struct derrno_zookeeper rooted = zk;
+    rooted.handle = connected("/root");
+    results_are_those_of_the_client(&rooted);
+    is_refused(&rooted, creation("/a/./b", ZOO_PERSISTENT));
+    zookeeper_close(rooted.handle);
+    UNTIL("the receipt is deleted", children("/root/app/receipts") == 0);
+    rooted.handle = connected("/missing");
+    const struct derrno_result result = commit(&rooted, creation("/node", ZOO_PERSISTENT));
+    CHECK(FAILS_WITH(result, NONODE) && result.note);
+    zookeeper_close(rooted.handle);
+}
+
+static void a_forbidden_directory_is_named(void) {
+    struct derrno_zookeeper forbidden = zk;
+    forbidden.acl = &ZOO_READ_ACL_UNSAFE;
+    const char *const directories[] = {"/closed", "/closed/receipts"};
+    for (int i = 0; i < 2; i++) {
+        char text[300];
+        forbidden.receipts = directories[i];
+        const struct derrno_result result = commit(&forbidden, creation("/never", ZOO_PERSISTENT));
+        derrno_result_format(text, sizeof text, result);
+        CHECK(FAILS_WITH(result, NOAUTH) && strstr(text, "`receipts`") && !exists("/never"));
     }
 }
 
-static enum derrno_outcome create(const char *path, const char *data, bool resumed) {
-    return derrno_zookeeper_create_once(&zk, path, data, strlen(data), resumed).outcome;
+static void only_the_holder_of_a_lock_writes(void) {
+    struct derrno_zookeeper locked = zk;
+    const zoo_op_t op = creation("/guarded-", ZOO_PERSISTENT_SEQUENTIAL);
+    CHECK(commit(&zk, creation("/leader", ZOO_EPHEMERAL)).outcome == DERRNO_DONE);
+    locked.lock = "/leader";
+    is_refused(&locked, op);
+    locked.lock_session = zoo_client_id(zk.handle)->client_id;
+    CHECK(commit(&locked, op).outcome == DERRNO_DONE);
+    struct derrno_result result = commit(&locked, creation("/none/node", ZOO_PERSISTENT));
+    CHECK(FAILS_WITH(result, NONODE) && !result.note);
+    for (int is_deleted = 0; is_deleted <= 1; is_deleted++) {
+        zoo_op_result_t step;
+        locked.handle = is_deleted ? zk.handle : connected("");
+        if (is_deleted) zoo_delete(zk.handle, "/leader", -1);
+        result = derrno_zookeeper_multi(&locked, 1, &op, &step, NULL);
+        CHECK(FAILS_WITH(result, NONODE) && result.note && step.err == ZRUNTIMEINCONSISTENCY);
+        if (!is_deleted) zookeeper_close(locked.handle);
+    }
 }
 
-static void only_our_own_node_is_done(void) {
-    CHECK(create("/node", "ours", false) == DERRNO_DONE);
-    CHECK(create("/node", "ours", true) == DERRNO_DONE);
-    CHECK(create("/node", "our", false) == DERRNO_FAILED);
-    CHECK(create("/node", "", false) == DERRNO_FAILED);
-    CHECK(create("/node", "mine", true) == DERRNO_FAILED);
-    CHECK(zoo_create(zk.handle, "/lock", "ours", 4, &ZOO_OPEN_ACL_UNSAFE, ZOO_EPHEMERAL, NULL, 0) ==
-          ZOK);
-    CHECK(create("/lock", "ours", false) == DERRNO_FAILED);
-    CHECK(derrno_zookeeper_set_locked(&zk, "/lock", "/node", "new", 3, false).outcome ==
-          DERRNO_DONE);
-    CHECK(derrno_zookeeper_set_locked(&zk, "/gone", "/node", "old", 3, false).outcome ==
-          DERRNO_FAILED);
-    zk.timeout_ms = 100;
-    CHECK(create("/node", "ours", true) == DERRNO_IN_DOUBT); // the change hides its creator
-    zk.timeout_ms = 0;
-    CHECK(create("/node", "new", false) == DERRNO_DONE);
+static void only_a_receipt_is_settled(void) {
+    const char *const invalid[] = {NULL, "", "/app/receipts/0123",
+                                   "/app/receipts/0123456789ABCDEF0123456789ABCDEF",
+                                   "/app/receipts-0123456789abcdef0123456789abcdef",
+                                   "/app/receiptz/0123456789abcdef0123456789abcdef"};
+    for (size_t i = 0; i < sizeof invalid / sizeof *invalid; i++) {
+        const struct derrno_result result = derrno_zookeeper_settle(&zk, invalid[i]);
+        CHECK(result.outcome == DERRNO_IN_DOUBT && result.attempts == 0);
+    }
+    const char *const unused = "/app/receipts/0123456789abcdef0123456789abcdef";
+    CHECK(derrno_zookeeper_settle(&zk, unused).outcome == DERRNO_FAILED && exists(unused));
 }
 
-static struct derrno_result write_large(const struct derrno_zookeeper *with, bool sets, size_t n) {
-    return sets ? derrno_zookeeper_set_locked(with, "/lock", "/node", large, n, false)
-                : derrno_zookeeper_create_once(with, "/large", large, n, false);
+static struct derrno_result write_large(const struct derrno_zookeeper *with, int size) {
+    zoo_op_t ops[3] = {creation("/large", ZOO_PERSISTENT)};
+    zoo_set_op_init(&ops[1], "/large", large, size, -1, NULL);
+    zoo_delete_op_init(&ops[2], "/large", -1);
+    return derrno_zookeeper_multi(with, 3, ops, NULL, NULL);
 }
 
-static void the_size_limit_is_that_of_the_server(bool sets) {
-    size_t size = sizeof large;
+static void the_size_limit_is_that_of_the_server(void) {
+    struct derrno_zookeeper locked = zk;
+    locked.lock = "/app", locked.lock_session = zoo_client_id(zk.handle)->client_id;
+    int size = sizeof large;
     struct derrno_result result;
-    while ((result = write_large(&zk, sets, size)).attempts == 0) size--;
+    while ((result = write_large(&locked, size)).attempts == 0) size--;
     CHECK(result.outcome == DERRNO_DONE);
 
-    struct derrno_zookeeper raised = zk;
-    raised.max_request_size = 0xfffff + 1, raised.timeout_ms = 1;
-    result = write_large(&raised, sets, size + 1);
+    locked.max_request_size = 0xfffff + 1, locked.timeout_ms = 1;
+    result = write_large(&locked, size + 1);
     CHECK(result.attempts > 0 && result.outcome != DERRNO_DONE);
     CHECK(derrno_lost(derrno_classify(result.status)) == DERRNO_LOST_LINK);
-    UNTIL("the handle reconnects", zoo_exists(zk.handle, "/", 0, NULL) == ZOK);
+}
+
+// The server rejects this request as a whole, which makes zoo_multi() abort the process.
+static void a_rejected_request_is_reported(void) {
+    struct derrno_zookeeper stranger = zk;
+    stranger.handle = anonymous("");
+    CHECK(FAILS_WITH(commit(&stranger, creation("/node", 0)), SESSIONCLOSEDREQUIRESASLAUTH));
+    zookeeper_close(stranger.handle);
+}
+
+static void a_child_process_has_other_ids(void) {
+    char ours[DERRNO_ID_LENGTH_ + 1], theirs[sizeof ours] = "";
+    int ends[2];
+    CHECK(derrno_random_id_(ours) && pipe(ends) == 0);
+    const pid_t child = fork();
+    CHECK(derrno_random_id_(ours));
+    if (child == 0) _exit(write(ends[1], ours, sizeof ours) < 0);
+    CHECK(read(ends[0], theirs, sizeof theirs) > 0 && waitpid(child, NULL, 0) == child);
+    CHECK(strlen(theirs) == DERRNO_ID_LENGTH_ && !is(ours, theirs));
 }
 
 int main(int count, char **arguments) {
     if (count != 3) return 2;
+    address = arguments[1];
     zoo_set_debug_level((ZooLogLevel)0);
+    a_child_process_has_other_ids();
     for (FILE *file = open_cases(arguments[2], "bad-input.csv"); next_case(file);) bad_input();
-    zk.handle = zookeeper_init(arguments[1], NULL, 60000, NULL, NULL, 0);
-    only_our_own_node_is_done();
-    the_size_limit_is_that_of_the_server(false);
-    the_size_limit_is_that_of_the_server(true);
+    zk.handle = connected("");
+    paths_are_checked_as_the_server_checks_them();
+    results_are_those_of_the_client(&zk);
+    a_chroot_contains_the_receipts();
+    a_forbidden_directory_is_named();
+    only_the_holder_of_a_lock_writes();
+    only_a_receipt_is_settled();
+    a_rejected_request_is_reported();
+    the_size_limit_is_that_of_the_server();
     zookeeper_close(zk.handle);
     return failures != 0;
 }

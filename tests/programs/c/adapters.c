@@ -146,6 +146,11 @@ static void nats(void) {
     CHECK_IN_DOUBT(derrno_from_nats_async(&empty));
     CHECK_IN_DOUBT(derrno_from_nats_async(NULL));
     CHECK_IN_DOUBT(derrno_from_nats_publish(NATS_OK, NULL, NULL));
+    char stream[] = "orders";
+    jsPubAck unstored = {.Stream = stream, .Duplicate = true}, *ack = &unstored;
+    const struct derrno_status early = derrno_from_nats_publish(NATS_OK, &ack, NULL);
+    CHECK(DERRNO_IS(early, JETSTREAM, STREAM_DUPLICATE_MESSAGE_CONFLICT));
+    CHECK_IN_DOUBT(early);
 }
 
 static natsStatus acknowledge(jsPubAck **ack) {

@@ -41,7 +41,7 @@ fn c_guide_programs_print_the_documented_output() {
         count += 1;
     }
     let named = ["insert.cpp"]; // run by the next test
-    let example = read("examples/nats.c"); // run by a live test
+    let example = read("examples/nats.c") + &read("examples/zookeeper.c"); // run by live tests
     let programs = blocks
         .iter()
         .filter(|(language, _)| matches!(*language, "c" | "cpp"))

@@ -104,6 +104,9 @@ fn each_client_adapter_brings_what_it_needs() {
     for file in std::fs::read_dir(root("include/derrno/client")).expect("the adapters") {
         let path = file.expect("a file").path();
         let name = path.file_stem().expect("a name").display();
+        if path.ends_with("hosted.h") {
+            continue; // only the ready-made calls include it
+        }
         let copy = vendor_exactly(&scratch("vendor-client"), &format!("boot --client={name}"));
         // A copy declares only what it defines, so there is no need to link.
         write(&copy, &[("user.c", "#include <derrno.h>\n")]);

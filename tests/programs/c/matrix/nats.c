@@ -39,9 +39,19 @@ static struct derrno_result publish_without_id(const char *subject, const char *
 static enum derrno_outcome perform(const char *write, const char *key) {
     char subject[200];
     snprintf(subject, sizeof subject, "%s.%s", name, key);
-    if (!is(write, "recipe")) return logged(publish_without_id(subject, key));
-    const struct derrno_jetstream js = {connection, jetstream, .on_retry = log_retry};
-    const int64_t first_sent_ms = resumed ? nats_Now() - key_age_ms : 0;
-    return logged(
-        derrno_jetstream_publish(&js, subject, key, strlen(key), key, first_sent_ms, NULL));
+    if (is(write, "plain")) return logged(publish_without_id(subject, key));
+    static int64_t first_sent_ms;
+    const bool is_resumed = resumed || is(write, "resume");
+    if (!is(write, "resume")) first_sent_ms = nats_Now() - key_age_ms;
+    const struct derrno_jetstream js = {connection, jetstream, loop_timeout_ms,
+                                        .on_retry = log_retry};
+    natsMsg *message = NULL;
+    jsPubAck *ack = NULL;
+    natsMsg_Create(&message, subject, NULL, key, (int)strlen(key));
+    const struct derrno_result result = derrno_jetstream_publish(
+        &js, message, &(jsPubOptions){.MsgId = key}, is_resumed ? first_sent_ms : 0, &ack);
+    if (ack) snprintf(detail, sizeof detail, "%" PRIu64, ack->Sequence);
+    jsPubAck_Destroy(ack);
+    natsMsg_Destroy(message);
+    return logged(result);
 }

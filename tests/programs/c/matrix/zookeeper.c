@@ -4,9 +4,12 @@
 #include "client.h"
 
 static char held[200]; // the path of the lock node
+static int64_t holder; // its session
+static struct derrno_receipt receipt; // of the last write
 
 // The first write waits for the connection.
 static bool open_client(void) {
+    zoo_set_debug_level(ZOO_LOG_LEVEL_ERROR);
     session_timeout_ms = timeout_ms;
     return get_handle(addresses) != NULL;
 }
@@ -29,17 +32,45 @@ static enum derrno_outcome create_sequential(const char *path, int mode) {
 }
 
 static enum derrno_outcome perform(const char *write, const char *key) {
-    const struct derrno_zookeeper zk = {.get_handle = get_handle, .arg = addresses};
-    char path[200];
+    char receipts[200], node[200], prefix[200], data[200], created[200] = "stale";
+    snprintf(receipts, sizeof receipts, "/%s-receipts", name);
+    snprintf(node, sizeof node, "/%s/%s", name, key);
+    snprintf(prefix, sizeof prefix, "/%s/%s-", name, key);
+    snprintf(data, sizeof data, "/%s/data", name);
+    struct derrno_zookeeper zk = {.get_handle = get_handle, .arg = addresses};
+    zk.receipts = receipts, zk.timeout_ms = loop_timeout_ms;
+    if (is(write, "resume")) return logged(derrno_zookeeper_settle(&zk, receipt.path));
+    if (is(write, "plain")) return create_sequential(prefix, ZOO_PERSISTENT_SEQUENTIAL);
     if (is(write, "lock")) {
-        snprintf(path, sizeof path, "/%s/lock/lock-", name);
-        return create_sequential(path, ZOO_EPHEMERAL_SEQUENTIAL);
+        snprintf(prefix, sizeof prefix, "/%s/lock/lock-", name);
+        const enum derrno_outcome outcome = create_sequential(prefix, ZOO_EPHEMERAL_SEQUENTIAL);
+        if (outcome == DERRNO_DONE) holder = zoo_client_id(zh)->client_id;
+        return outcome;
     }
-    if (is(write, "locked")) {
-        snprintf(path, sizeof path, "/%s/data", name);
-        return logged(derrno_zookeeper_set_locked(&zk, held, path, key, strlen(key), resumed));
+    if (is(write, "locked")) zk.lock = held, zk.lock_session = holder;
+
+    const int size = (int)strlen(key);
+    const bool sets = strstr("update locked transaction mixed", write) != NULL;
+    const bool is_sequential = is(write, "sequential") || is(write, "transaction");
+    const bool is_ephemeral = is(write, "ephemeral") || is(write, "mixed");
+    struct Stat stat = {0};
+    zoo_op_t ops[2];
+    zoo_op_result_t results[2];
+    int count = 0;
+    if (sets) zoo_set_op_init(&ops[count++], data, key, size, revision, &stat);
+    if (is(write, "delete")) zoo_delete_op_init(&ops[count++], node, revision);
+    if (is(write, "create") || is_sequential || is_ephemeral) {
+        const int mode = is_sequential ? ZOO_SEQUENCE : is_ephemeral ? ZOO_EPHEMERAL : 0;
+        zoo_create_op_init(&ops[count++], is_sequential ? prefix : node, key, size,
+                           &ZOO_OPEN_ACL_UNSAFE, mode, created, sizeof created);
     }
-    snprintf(path, sizeof path, is(write, "recipe") ? "/%s/%s" : "/%s/%s-", name, key);
-    if (!is(write, "recipe")) return create_sequential(path, ZOO_PERSISTENT_SEQUENTIAL);
-    return logged(derrno_zookeeper_create_once(&zk, path, key, strlen(key), resumed));
+    const struct derrno_result result = derrno_zookeeper_multi(&zk, count, ops, results, &receipt);
+    if (results[0].stat) snprintf(detail, sizeof detail, "%d", results[0].stat->version);
+    if (results[0].value) strcpy(detail, results[0].value);
+    // A lost result must also be recognizable in the operation's own buffer.
+    if (result.outcome == DERRNO_DONE) {
+        if (sets && !results[0].stat && stat.version != -2) abort();
+        if (is_sequential && !results[count - 1].value && created[0] != '\0') abort();
+    }
+    return logged(result);
 }

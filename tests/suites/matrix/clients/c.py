@@ -49,7 +49,7 @@ CLIENTS = [
         ["-DTHREADED", "-lzookeeper_mt"],
         system="zookeeper",
         version="3.8.0",
-        writes={"plain": PLAIN, "recipe": RECIPE, "locked": LOCKED},
+        writes={"plain": PLAIN, "create": RECIPE, "sequential": RECIPE, "locked": LOCKED},
     ),
     libpq(
         "libpq",

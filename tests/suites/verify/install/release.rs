@@ -124,7 +124,7 @@ fn the_release_has_a_two_file_copy_for_each_main_system() {
     for (system, function) in [
         ("dqlite", "derrno_from_dqlite_node"),
         ("nats", "derrno_jetstream_publish"),
-        ("zookeeper", "derrno_zookeeper_create_once"),
+        ("zookeeper", "derrno_zookeeper_multi"),
         ("fluss", "derrno_from_fluss"),
         ("fauna", "derrno_from_fauna"),
     ] {
