@@ -230,9 +230,9 @@ final class Receipts {
                 receipt = newReceipt();
                 session = handle.getSessionId();
                 try {
-                    List<OpResult> results = handle.multi(transaction());
+                    List<OpResult> results = ownResults(handle.multi(transaction()));
                     delete(handle, receipt, new Backoff(), 1);
-                    return Optional.of(ownResults(results));
+                    return Optional.of(results);
                 } catch (KeeperException error) {
                     boolean lacksDirectory = error.code() == Code.NONODE && failed(error) == 0;
                     if (!lacksDirectory || !mayCreateDirectory) {

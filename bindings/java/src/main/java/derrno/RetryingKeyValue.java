@@ -36,8 +36,8 @@ import java.util.regex.Pattern;
  * call resends its write, and then reads the key. It ends in doubt if a later write has hidden the
  * answer, or if an outage outlasts the timeout.
  *
- * <p>A key that is removed without a marker during a call, as by a purge of the stream, looks as if
- * it had never been created.
+ * <p>A key that is removed without a marker during or just before a call, as by a purge of the
+ * stream, looks as if it had never been created.
  */
 public final class RetryingKeyValue {
     private static final int BAD_REQUEST = 400;
