@@ -7,12 +7,15 @@
 #include "../../../tests/programs/c/check.h"
 #include "process.h"
 
-#define FAILS_WITH(result, code) \
-    ((result).outcome == DERRNO_FAILED && DERRNO_IS((result).status, ZOOKEEPER, code))
+#define FAILS_WITH(result, code) fails_with(result, DERRNO_ZOOKEEPER_##code)
 
 static const char *address;
 static char large[1 << 20];
 static struct derrno_zookeeper zk = {.receipts = "/app/receipts"};
+
+static bool fails_with(struct derrno_result result, int32_t code) {
+    return result.outcome == DERRNO_FAILED && result.status.native == code;
+}
 
 static zhandle_t *anonymous(const char *chroot) {
     char servers[100];
