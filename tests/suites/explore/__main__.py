@@ -57,16 +57,19 @@ class Exploration:
                     break
             else:
                 expected, ending = self.expected.get(title(scenario, schedule)), run.ending()
-                has_recurred, previous = ending == previous, ending
+                is_sure = run.is_complete() and run.was_prompt()
+                has_recurred, previous = is_sure and ending == previous, ending
+                # The timeout of the whole call could also have come early.
+                has_outage = run.has("outage")
                 if expected and ending != expected:
                     problem = f"expected {expected}"
                 elif not run.is_complete():
                     problem = "an event did not happen"
-                elif expected or has_recurred or run.was_prompt():
+                elif expected or (has_recurred if has_outage else is_sure):
                     return run, None
                 else:
-                    problem = "the ending differs from run to run"
-                if has_recurred and run.was_prompt():
+                    problem = "every run may have been disturbed"
+                if has_recurred and not has_outage:
                     break
             self.repeats += 1
         return run, problem
@@ -198,8 +201,8 @@ def main():
             directory.mkdir()
             servers[name] = SYSTEMS[name].Server(directory)
         explorations = asyncio.run(explore(commands, servers, options))
-    if options.record and not any(each.failures for each in explorations):
-        for each in explorations:
+    for each in explorations:
+        if options.record and not each.failures:
             record(each)
     failed = [
         each.client.name

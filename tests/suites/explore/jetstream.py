@@ -4,6 +4,7 @@ import asyncio
 import dataclasses
 import itertools
 import json
+import math
 import time
 import typing
 
@@ -181,7 +182,9 @@ class Run(schedule.Run):
         self.window = None  # in seconds, once an event has shortened the TTL or the window
         self.is_late = False  # half of it has passed
         self.is_nearly_late = False  # half of it passes during the next write
-        self.planned_timeouts = 0
+        self.earliest_start = None  # of the client's next request
+        self.earliest_timeout = math.inf  # of its latest request, unless that would be harmless
+        self.may_have_timed_out = False
         for action in self.scenario.start:
             await self.act(action)
 
@@ -274,7 +277,18 @@ class Run(schedule.Run):
             copier.cancel()
             to_server.close()
 
+    async def call(self, program, command):
+        self.earliest_start = time.monotonic()
+        await super().call(program, command)
+        self.hear_from_client()
+
+    def hear_from_client(self):
+        """A client that continues before its request could time out has received the reply."""
+        self.may_have_timed_out |= time.monotonic() >= self.earliest_timeout
+        self.earliest_timeout = math.inf
+
     async def handle(self, message):
+        self.hear_from_client()
         if message.subject == self.subject:
             reply = await self.write(message)
         elif ".GET." in message.subject:
@@ -284,9 +298,12 @@ class Run(schedule.Run):
         if reply:
             self.note(f"reply {reply.head + reply.body[:100]}")
             self.server.send(reply._replace(subject=message.reply))
+            if not self.poll:  # a read that times out is only repeated
+                self.earliest_timeout = self.earliest_start + self.timeout
+            self.earliest_start = time.monotonic()
         else:
             self.note(f"no reply to {message.subject}")
-            self.planned_timeouts += 1
+            self.earliest_start += self.timeout
 
     async def look_up(self, message):
         request = message.subject.removeprefix("$JS.API.STREAM.").partition(".")[0].lower()
@@ -370,6 +387,4 @@ class Run(schedule.Run):
         return super().is_complete() and not self.is_nearly_late
 
     def was_prompt(self):
-        margin = self.timeout / 2 if self.has("half_soon") else self.timeout
-        planned = self.planned_timeouts * self.timeout
-        return not self.has("outage") and self.duration < planned + margin
+        return not self.may_have_timed_out

@@ -105,7 +105,7 @@ class Run:
         return tuple(self.happened) == self.schedule
 
     def was_prompt(self):
-        """Returns whether the run was too short to contain a timeout that it did not plan."""
+        """Returns whether the run's timing rules out a request timeout that it did not plan."""
         raise NotImplementedError
 
     def describe(self, answer):

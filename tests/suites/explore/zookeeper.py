@@ -376,7 +376,7 @@ class Run(schedule.Run):
         await self.end_abandoned_session()
 
     def was_prompt(self):
-        return not self.has("outage") and self.duration < SHORTEST_CLIENT_TIMEOUT
+        return self.duration < SHORTEST_CLIENT_TIMEOUT
 
     def describe(self, answer):
         return f"{DONE} {UNKNOWN}" if answer == (DONE, UNKNOWN) else super().describe(answer)
