@@ -1,8 +1,9 @@
 //! Classifies the errors of client libraries, and writes through them exactly once. For a tutorial,
 //! see `docs/RUST.md` in the repository.
 //!
-//! There are three levels. [`from_error`] and [`may_retry`] classify an error. `JetStream` and
-//! `ZooKeeper` have ready-made calls. `RetryExt::call` runs the retry loop around any other call.
+//! There are three levels. [`from_error`] and [`may_retry`] classify an error. `JetStream`,
+//! `KeyValue` and `ZooKeeper` have ready-made calls, which all return a `CallError`.
+//! `RetryExt::call` runs the retry loop around any other call.
 //!
 //! ```
 //! use derrno_clients::{Operation, from_error, may_retry};
@@ -53,10 +54,18 @@ mod zookeeper;
 
 use derrno::{Domain, Doubt, Facts, Status};
 
-#[cfg(all(feature = "tokio", feature = "async-nats"))]
-pub use calls::jetstream::{JetStream, Publish, PublishError, Resume};
+#[cfg(all(
+    feature = "tokio",
+    any(feature = "async-nats", feature = "zookeeper-client")
+))]
+pub use calls::error::CallError;
 #[cfg(all(feature = "tokio", feature = "zookeeper-client"))]
-pub use calls::zookeeper::{ZooKeeper, ZooKeeperLock};
+pub use calls::zookeeper::{MultiWriter, ZooKeeper, ZooKeeperLock};
+#[cfg(all(feature = "tokio", feature = "async-nats"))]
+pub use calls::{
+    bucket::{KeyValue, KeyWrite},
+    jetstream::{JetStream, Publish, Resume},
+};
 pub use derrno::Operation;
 pub use derrno::retry::{Retry, RetryError, Verification};
 use error::Class;
@@ -206,6 +215,11 @@ fn find(error: &(dyn std::error::Error + 'static)) -> Option<Class> {
         zookeeper::recognize,
         #[cfg(feature = "tokio")]
         |error| (error.downcast_ref()).map(tokio::time::error::Elapsed::to_status),
+        #[cfg(all(
+            feature = "tokio",
+            any(feature = "async-nats", feature = "zookeeper-client")
+        ))]
+        |error| error.downcast_ref().map(CallError::to_status),
         |error| error.downcast_ref().copied(),
         |error| error.is::<Doubt>().then_some(UNKNOWN), // a retry loop ended in doubt
     ];

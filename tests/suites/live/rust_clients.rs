@@ -16,12 +16,17 @@ use crate::systems::zookeeper;
 fn async_nats_and_zookeeper_client_errors_are_classified() {
     run(clients("test").arg("--no-run")); // also builds the tutorial's program
     let (home, port) = (scratch("rust-clients"), free_port());
+    let configuration = home.join("nats.conf");
+    std::fs::write(&configuration, "jetstream { domain: hub }").expect("the file can be written");
     let mut nats = Command::new(go_program("nats-server"));
     nats.args(["-js", "-a", "127.0.0.1", "-p", &port.to_string(), "-sd"])
-        .arg(&home);
+        .arg(&home)
+        .arg("-c")
+        .arg(configuration);
     let _nats = Server::start(&mut nats, &home.join("log"), || is_listening(port));
-    // A slow disk must not make a write time out.
-    let (_zookeeper, zookeeper_port) = zookeeper::server("rust-clients", "forceSync=no");
+    // A slow disk must not make a write time out, and a node with a TTL is an extended type.
+    let settings = "forceSync=no\nextendedTypesEnabled=true";
+    let (_zookeeper, zookeeper_port) = zookeeper::server("rust-clients", settings);
     // The tests spend their time waiting for timeouts, so they all run at once.
     stdout(
         clients("test")
@@ -37,6 +42,8 @@ fn the_tutorial_shows_the_tested_code() {
     for (name, path) in [
         ("orders", "bindings/rust/examples/orders.rs"),
         ("classify", "bindings/rust/tests/clients/classify.rs"),
+        ("counter", "bindings/rust/examples/recipes/counter.rs"),
+        ("jobs", "bindings/rust/examples/recipes/jobs.rs"),
         ("plain", "bindings/rust/examples/recipes/plain.rs"),
     ] {
         let source = read(path);

@@ -1,29 +1,17 @@
-//! A counter in a key-value store. Create its key with the value `{"count": 0}`.
-
-use std::time::Duration;
+//! A stock counter in a bucket.
 
 use anyhow::{Context, Result};
-use async_nats::jetstream::kv::Store;
-use derrno_clients::{Operation, Retry, RetryExt};
+use derrno_clients::KeyValue;
 
-/// Adds 1 to a counter once. Each worker makes one call at a time, with a new token.
-/// After an error, call it again with the same token.
-pub async fn increment(kv: &Store, key: &str, worker: &str, token: &str) -> Result<()> {
-    let retry = Retry::new(Duration::from_secs(120), Operation::IDEMPOTENT.rereads());
-    Ok(retry
-        .call(|_| try_increment(kv, key, worker, token))
-        .await?)
-}
-
-async fn try_increment(kv: &Store, key: &str, worker: &str, token: &str) -> Result<()> {
-    let entry = kv.entry(key).await?.context("the counter is missing")?;
-    let mut counter: serde_json::Value = serde_json::from_slice(&entry.value)?;
-    if counter["tokens"][worker] != token {
-        let count = counter["count"].as_u64().context("the count is missing")?;
-        counter["count"] = (count + 1).into();
-        counter["tokens"][worker] = token.into();
-        let value = counter.to_string().into();
-        kv.update(key, value, entry.revision).await?;
+pub async fn sell_one(kv: &KeyValue, item: &str) -> Result<u32> {
+    loop {
+        let entry = kv.store().entry(item).await?.context("unknown item")?;
+        let stock: u32 = str::from_utf8(&entry.value)?.parse()?;
+        let left = stock.checked_sub(1).context("sold out")?;
+        match kv.update(item, left.to_string(), entry.revision).await {
+            Ok(_revision) => return Ok(left),
+            Err(error) if error.is_conflict() => continue,
+            Err(error) => return Err(error.into()),
+        }
     }
-    Ok(())
 }

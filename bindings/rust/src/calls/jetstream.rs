@@ -1,24 +1,26 @@
 //! Publishes to JetStream exactly once.
 
-use std::fmt;
-use std::ops::Deref;
-use std::pin::Pin;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
 use async_nats::HeaderMap;
 use async_nats::connection::State;
 use async_nats::header::NATS_MESSAGE_ID;
+use async_nats::jetstream::context::{PublishError, PublishErrorKind};
 use async_nats::jetstream::{Context, message::PublishMessage, publish::PublishAck};
 use bytes::Bytes;
+use derrno::codes::jetstream::STREAM_DUPLICATE_MESSAGE_CONFLICT;
 use derrno::codes::nats;
-use derrno::retry::{Retry, RetryError, StopReason};
-use derrno::{Facts, Operation, Status, ToStatus};
+use derrno::retry::{Retry, StopReason};
+use derrno::{Code, Facts, Operation, Status};
+use futures_util::{SinkExt, future::BoxFuture};
 
-use super::{Settings, refuse};
-use crate::{Error, RetryExt};
+use super::bucket::KeyValue;
+use super::windows::Windows;
+use super::{Call, CallError, Setback, Settings, random_id, run};
 
-/// Publishes to JetStream exactly once. It is cheap to clone, and tasks can share it.
+/// Publishes to JetStream exactly once, and opens [buckets](KeyValue). It is cheap to clone, and
+/// tasks can share it.
 ///
 /// ```
 /// # async fn example(client: async_nats::Client) -> anyhow::Result<()> {
@@ -26,30 +28,46 @@ use crate::{Error, RetryExt};
 /// let ack = js.publish("orders.new", "3 apples").await?;
 /// # Ok(()) }
 /// ```
+///
+/// Nothing is sent while the client reconnects, and a call on a closed client fails at once. For
+/// the server's limits, see `docs/systems/nats.md` in the repository.
 #[derive(Clone, Debug)]
 pub struct JetStream {
-    context: Context,
-    settings: Settings,
+    pub(super) context: Context,
+    pub(super) settings: Settings,
     dedup_window: Option<Duration>,
+    windows: Arc<Windows>,
 }
 
 impl JetStream {
-    /// Wraps a context, without sending anything.
+    /// Wraps a context, without sending anything. The context's timeout limits each request.
     #[must_use]
     pub fn new(context: Context) -> JetStream {
         JetStream {
             context,
             settings: Settings::default(),
             dedup_window: None,
+            windows: Arc::default(),
         }
     }
 
-    setters!();
+    setters!(settings);
+
+    /// States facts that hold for this deployment. A false one can duplicate a write.
+    ///
+    /// Most rejections of a publish are in doubt, because a former leader can reject a message that
+    /// its successor stores. [`Facts::UNREPLICATED`] rules that out. Buckets need no facts.
+    #[must_use]
+    pub fn facts(mut self, facts: Facts) -> Self {
+        self.settings.facts |= facts;
+        self
+    }
 
     /// States the shortest `duplicate_window` of the streams that this client publishes to.
     ///
     /// By default, a publish reads its stream's window before it resends a message in doubt. State
-    /// it if the client lacks the permission to do that.
+    /// it if the subject is mapped, or if the client may not use `$JS.API.STREAM.NAMES` and
+    /// `$JS.API.STREAM.INFO.*`.
     #[must_use]
     pub fn dedup_window(mut self, window: Duration) -> Self {
         self.dedup_window = Some(window);
@@ -63,44 +81,46 @@ impl JetStream {
     }
 
     /// Stores a message once, and returns the stream's acknowledgment. Every attempt carries the
-    /// same message ID, so the stream drops a second copy.
+    /// same message ID, so the stream drops a second copy. None is sent once half of the stream's
+    /// `duplicate_window` has passed.
     ///
     /// # Errors
-    /// Unless the [`PublishError`] is in doubt, this call stored nothing. A subject that is empty,
-    /// or has white space, an empty token or a wildcard, fails before anything is sent. Dropping
-    /// the future leaves the message in doubt.
+    /// Unless the [`CallError`] is in doubt, this call stored nothing. A subject that is empty, or
+    /// has white space, an empty token or a wildcard, fails before anything is sent.
     ///
-    /// # Limits
-    /// - Use nats-server 2.15.3 or later. Older servers can remember the ID of a message that they
-    ///   did not store.
-    /// - After a restart, a server has forgotten the IDs of messages that were already removed, so
-    ///   a publish to a work-queue or interest stream is not exactly-once.
-    /// - No copy is sent in the second half of the window, or while the client is reconnecting. But
-    ///   one that is held up until the window has passed, in a partition or in the client's queue,
-    ///   is stored again. No setting of the client bounds that time, so make the window longer than
-    ///   any partition.
+    /// # Cancel safety
+    /// Dropping the future leaves the message in doubt, and loses its random ID, so publishing it
+    /// again can store a second copy. Set an [ID](Publish::id) if the future can be dropped.
     pub fn publish(&self, subject: impl Into<String>, data: impl Into<Bytes>) -> Publish<'_> {
         Publish {
             js: self,
             subject: subject.into(),
             data: data.into(),
-            headers: None,
-            id: None,
-            first_sent: None,
+            headers: HeaderMap::new(),
+            ids: Vec::new(),
+            resume: None,
         }
     }
 
-    /// Reads the `duplicate_window` of the stream that stores `subject`.
-    async fn read_window(&self, subject: &str, timeout: Duration) -> Result<Duration, Error> {
-        let read = |_| async {
-            let name = self.context.stream_by_subject(subject).await?;
-            let stream = self.context.get_stream(name).await?;
-            Ok::<_, Error>(stream.cached_info().config.duplicate_window)
-        };
-        let result = Retry::new(timeout, Operation::READ).call(read).await;
-        result.map_err(|error| {
-            let message = format!("cannot read the stream's duplicate window: {error}");
-            Error::new(error.status.unwrap_or(crate::UNKNOWN), message)
+    /// Opens a bucket, whose calls have this wrapper's settings.
+    ///
+    /// # Errors
+    /// Fails with the client's `KeyValueError`. This call is never in doubt.
+    pub async fn get_key_value(&self, bucket: impl Into<String>) -> Result<KeyValue, CallError> {
+        KeyValue::open(self, bucket.into()).await
+    }
+
+    /// While it reconnects, async-nats would queue a request, even beyond the window.
+    pub(super) fn check_connected(&self) -> Result<(), Setback> {
+        let mut client = self.context.client();
+        if client.connection_state() == State::Connected {
+            return Ok(());
+        }
+        // A client that has given up is also "disconnected", but its queue is closed.
+        let mut context = std::task::Context::from_waker(std::task::Waker::noop());
+        Err(match client.poll_ready_unpin(&mut context) {
+            std::task::Poll::Ready(Err(closed)) => Setback::from(closed).unsent(),
+            _ => unsent(nats::CONNECTION_DISCONNECTED, "the client is reconnecting"),
         })
     }
 }
@@ -112,10 +132,10 @@ pub struct Publish<'a> {
     js: &'a JetStream,
     subject: String,
     data: Bytes,
-    headers: Option<HeaderMap>,
-    id: Option<String>,
-    /// Set if the publish is resumed.
-    first_sent: Option<SystemTime>,
+    headers: HeaderMap,
+    /// Every ID that the caller has stated outside the headers.
+    ids: Vec<String>,
+    resume: Option<Resume>,
 }
 
 impl Publish<'_> {
@@ -123,237 +143,251 @@ impl Publish<'_> {
     /// within its window, whatever the subject and the data.
     ///
     /// An ID that is empty, or has a character other than `!` to `~`, fails before anything is
-    /// sent, because the server could ignore or change it.
+    /// sent, because the server could ignore or change it. So do two different IDs, whether they
+    /// come from this method, the headers or a [`Resume`].
     pub fn id(mut self, id: impl Into<String>) -> Self {
-        self.id = Some(id.into());
+        self.ids.push(id.into());
         self
     }
 
-    /// Sets the headers. A `Nats-Msg-Id` among them is the default [ID](Self::id).
+    /// Sets the headers. A `Nats-Msg-Id` among them is the [ID](Self::id).
     pub fn headers(mut self, headers: HeaderMap) -> Self {
-        self.headers = Some(headers);
+        self.headers = headers;
         self
     }
 
     /// Repeats a publish that ended in doubt, with its ID. If half of the stream's window has
     /// passed since then, nothing is sent, and the message stays in doubt.
     pub fn resume(mut self, resume: Resume) -> Self {
-        (self.id, self.first_sent) = (Some(resume.id), Some(resume.first_sent));
+        self.ids.push(resume.id.clone());
+        self.resume = Some(resume);
         self
     }
 
-    async fn run(self) -> Result<PublishAck, PublishError> {
-        let js = self.js;
-        let in_headers = || Some(self.headers.as_ref()?.get(NATS_MESSAGE_ID)?.to_string());
-        let id = self.id.or_else(in_headers).unwrap_or_else(|| {
-            let inbox = js.context.client().new_inbox(); // it ends with a random token
-            inbox.rsplit('.').next().unwrap_or(&inbox).to_owned()
-        });
-        if let Err(error) = check(&self.subject, &id) {
-            let error = Box::new(refuse(error, self.first_sent.is_some()));
-            let resume = self.first_sent.map(|first_sent| Resume { id, first_sent });
-            return Err(PublishError { error, resume });
+    fn checked_id(&self) -> Result<String, Setback> {
+        let is_literal = |token: &str| {
+            !matches!(token, "" | "*" | ">")
+                && !token.contains(|c: char| c == ' ' || c.is_control())
+        };
+        if !self.subject.split('.').all(is_literal) {
+            let message = format!("invalid subject {:?}", self.subject);
+            return Err(unsent(nats::INVALID_SUBJECT, message));
         }
+        if self.resume.as_ref().is_some_and(|it| it.revision.is_some()) {
+            let message = "the `Resume` belongs to a write to a bucket";
+            return Err(unsent(nats::INVALID_ARG, message));
+        }
+        let in_headers = self.headers.get_all(NATS_MESSAGE_ID).map(|id| id.as_str());
+        let mut ids = self.ids.iter().map(String::as_str).chain(in_headers);
+        let Some(id) = ids.next() else {
+            return Ok(random_id());
+        };
+        if let Some(other) = ids.find(|other| *other != id) {
+            let message = format!("the message has two IDs: {id:?} and {other:?}");
+            return Err(unsent(nats::INVALID_ARG, message));
+        }
+        check_id(id).map(|()| id.to_owned())
+    }
+
+    async fn run(self) -> Result<PublishAck, CallError> {
+        let id = self.checked_id();
+        let id = id.map_err(|mistake| refused(mistake, self.resume.as_ref()))?;
         let message = PublishMessage::build().payload(self.data);
-        let message = match self.headers {
-            Some(headers) => message.headers(headers),
-            None => message,
-        };
-        let call = Call {
-            js,
+        let mut call = Publication {
+            copies: Copies::new(self.js, self.resume.as_ref()),
             subject: self.subject,
-            message: message.message_id(&id),
-            started: Instant::now(),
-            progress: Mutex::new(Progress {
-                attempts: 0,
-                last_status: None,
-                last_sent: SystemTime::now(),
-            }),
+            message: message.headers(self.headers).message_id(&id),
+            window: self.js.dedup_window,
         };
-        let (result, first_sent) = call.run(self.first_sent).await;
-        result.map_err(|mut error| {
-            error.attempts = call.progress().attempts;
-            let resume = error.in_doubt().then_some(Resume { id, first_sent });
-            let error = Box::new(error);
-            PublishError { error, resume }
-        })
+        let result = run(call.copies.retry(), &mut call).await;
+        result.map_err(|error| call.copies.resumable(error, id, None))
     }
 }
 
 impl<'a> IntoFuture for Publish<'a> {
-    type Output = Result<PublishAck, PublishError>;
-    type IntoFuture = Pin<Box<dyn Future<Output = Self::Output> + Send + 'a>>;
+    type Output = Result<PublishAck, CallError>;
+    type IntoFuture = BoxFuture<'a, Self::Output>;
 
     fn into_future(self) -> Self::IntoFuture {
         Box::pin(self.run())
     }
 }
 
-fn check(subject: &str, id: &str) -> Result<(), Error> {
-    let is_literal = |token: &str| {
-        !matches!(token, "" | "*" | ">") && !token.contains(|c: char| c == ' ' || c.is_control())
-    };
-    let (code, message) = if !subject.split('.').all(is_literal) {
-        (
-            nats::INVALID_SUBJECT,
-            format!("invalid subject {subject:?}"),
-        )
-    } else if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_graphic()) {
-        (nats::INVALID_ARG, format!("invalid message ID {id:?}"))
-    } else {
-        return Ok(());
-    };
-    Err(Error::new(Status::from_code(code), message))
-}
-
-/// One publish. It runs as a single write until an attempt is in doubt, and is then resumed as a
-/// unique request. Only that needs the window, so a healthy publish makes no other request.
-struct Call<'a> {
-    js: &'a JetStream,
+struct Publication<'a> {
+    copies: Copies<'a>,
     subject: String,
     message: PublishMessage,
-    started: Instant,
-    progress: Mutex<Progress>,
+    window: Option<Duration>,
 }
 
-/// What both loops of a [`Call`] have done so far.
-#[derive(Clone, Copy)]
-struct Progress {
-    attempts: u32,
-    last_status: Option<Status>,
-    last_sent: SystemTime,
-}
+impl Call for Publication<'_> {
+    type Output = PublishAck;
 
-type Sent = Result<PublishAck, RetryError<Error>>;
-
-impl Call<'_> {
-    /// Returns the result, and when the first copy that may be stored was sent.
-    async fn run(&self, first_sent: Option<SystemTime>) -> (Sent, SystemTime) {
-        if let Some(first_sent) = first_sent {
-            return (self.resume(first_sent, None).await, first_sent);
-        }
-        let single = self.retry(Operation::SINGLE_WRITE);
-        let result = single.call(|_| self.send()).await;
-        let first_sent = self.progress().last_sent;
-        match result {
-            Err(error) if error.stop_reason == StopReason::NotIdempotent => {
-                (self.resume(first_sent, Some(error)).await, first_sent)
+    async fn send(&mut self) -> Result<PublishAck, Setback> {
+        // A healthy publish does not need the window.
+        if self.copies.is_in_doubt() {
+            let (js, began) = (self.copies.js, self.copies.began.instant);
+            js.check_connected()?;
+            let window = match self.window {
+                Some(window) => window,
+                None => js.windows.find(js, &self.subject, began).await?,
+            };
+            self.window = Some(window);
+            if self.copies.have_used_half_of(window) {
+                let note = "the stream may have forgotten the message's ID";
+                return Err(Setback::stop(StopReason::DedupWindow, note));
             }
-            _ => (result, first_sent),
         }
-    }
-
-    /// `earlier` is the doubt of this call's own attempt, if it has made one.
-    async fn resume(&self, first_sent: SystemTime, earlier: Option<RetryError<Error>>) -> Sent {
-        let is_late = || earlier.is_some() && self.remaining().is_zero();
-        let window = match self.js.dedup_window {
-            Some(window) => window,
-            None if is_late() => Duration::ZERO,
-            None => (self.js.read_window(&self.subject, self.remaining()).await)
-                .map_err(|error| refuse(error, true))?,
-        };
-        let stop_reason = if is_late() {
-            StopReason::Deadline
-        } else {
-            // A time in the future shows that the clock was set back, by an unknown amount.
-            let age = first_sent.elapsed().unwrap_or(Duration::MAX);
-            let unique = self.retry(Operation::UNIQUE).dedup_window(window);
-            match unique.key_age(age).call(|_| self.send()).await {
-                Err(error) if error.attempts == 0 && earlier.is_some() => error.stop_reason,
-                result => return result,
-            }
-        };
-        let mut error = earlier.expect("only this call's own attempt leads here");
-        error.stop_reason = stop_reason;
-        Err(error)
-    }
-
-    async fn send(&self) -> Result<PublishAck, Error> {
-        let earlier = *self.progress();
-        if let Some(status) = earlier.last_status {
-            (self.js.settings.on_retry)(earlier.attempts, status);
-        }
-        let last_sent = SystemTime::now();
-        let result = self.send_if_connected().await;
-        *self.progress() = Progress {
-            attempts: earlier.attempts + 1,
-            last_status: result.as_ref().err().map(Error::status),
-            last_sent,
-        };
-        result
-    }
-
-    async fn send_if_connected(&self) -> Result<PublishAck, Error> {
-        let context = &self.js.context;
-        // While it reconnects, async-nats would queue the message, even beyond the window.
-        if context.client().connection_state() != State::Connected {
-            let offline = Status::from_code(nats::CONNECTION_DISCONNECTED);
-            let message = "the client is not connected";
-            return Err(Error::new(offline.with_facts(Facts::NOT_SENT), message));
-        }
-        let ack = context.send_publish(self.subject.clone(), self.message.clone());
-        Ok(ack.await?.await?)
-    }
-
-    fn retry(&self, operation: Operation) -> Retry<'static> {
-        Retry::new(self.remaining(), operation).facts(self.js.settings.facts)
-    }
-
-    fn remaining(&self) -> Duration {
-        match self.js.settings.timeout {
-            Duration::MAX => Duration::MAX,
-            timeout => timeout.saturating_sub(self.started.elapsed()),
-        }
-    }
-
-    fn progress(&self) -> MutexGuard<'_, Progress> {
-        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
+        let message = self.message.clone();
+        self.copies.publish(self.subject.clone(), message).await
     }
 }
 
-/// Identifies a publish that is in doubt, so that [`Publish::resume`] can repeat it.
+/// Identifies a write that is in doubt, so that the same call can be resumed, even by another
+/// process; see [`CallError::resume`].
 ///
-/// To survive a crash, store an ID and the current time before the first publish, and resume with
-/// them after the restart.
+/// To make a publish survive a crash, store an ID and the current time before the first call, and
+/// resume with them after the restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resume {
     /// The message ID.
     pub id: String,
     /// A time no later than the sending of the first copy that may be stored.
     pub first_sent: SystemTime,
+    /// The revision that a write to a bucket replaces, which is 0 for a key that does not exist.
+    /// It is `None` for a publish.
+    pub revision: Option<u64>,
 }
 
-/// A publish that failed or is in doubt. It dereferences to a [`RetryError`], which says which.
-#[derive(Debug)]
-pub struct PublishError {
-    error: Box<RetryError<Error>>,
-    resume: Option<Resume>,
+/// A moment that is also meaningful to another process.
+#[derive(Clone, Copy)]
+struct Moment {
+    time: SystemTime,
+    instant: Instant,
+    /// How long before `instant` the moment was.
+    age: Duration,
 }
 
-impl PublishError {
-    /// Returns what [`Publish::resume`] needs, or `None` if the message is not in doubt.
-    #[must_use]
-    pub fn resume(&self) -> Option<Resume> {
-        self.resume.clone()
+impl Moment {
+    fn now() -> Moment {
+        Moment {
+            time: SystemTime::now(),
+            instant: Instant::now(),
+            age: Duration::ZERO,
+        }
+    }
+
+    fn at(time: SystemTime) -> Moment {
+        Moment {
+            time,
+            instant: Instant::now(),
+            // A time in the future shows that the clock was set back, by an unknown amount.
+            age: time.elapsed().unwrap_or(Duration::MAX),
+        }
     }
 }
 
-impl Deref for PublishError {
-    type Target = RetryError<Error>;
+/// Publishes the copies of one message, and remembers since when one may have been stored.
+pub(super) struct Copies<'a> {
+    pub(super) js: &'a JetStream,
+    began: Moment,
+    doubt_began: Option<Moment>,
+}
 
-    fn deref(&self) -> &RetryError<Error> {
-        &self.error
+impl<'a> Copies<'a> {
+    pub(super) fn new(js: &'a JetStream, resume: Option<&Resume>) -> Copies<'a> {
+        Copies {
+            js,
+            began: Moment::now(),
+            doubt_began: resume.map(|resume| Moment::at(resume.first_sent)),
+        }
+    }
+
+    /// Returns the loop for these copies. Its window is infinite, because the steps check the time.
+    pub(super) fn retry(&self) -> Retry<'a> {
+        let retry = self.js.settings.retry(Operation::UNIQUE);
+        let retry = retry.dedup_window(Duration::MAX);
+        match self.is_in_doubt() {
+            true => retry.resumed(),
+            false => retry,
+        }
+    }
+
+    pub(super) async fn publish(
+        &mut self,
+        subject: String,
+        message: PublishMessage,
+    ) -> Result<PublishAck, Setback> {
+        self.js.check_connected()?;
+        let began = Moment::now();
+        let queued = self.js.context.send_publish(subject, message).await;
+        let setback = match queued.map_err(|error| Setback::from(error).unsent())?.await {
+            Ok(ack) if ack.sequence > 0 => return Ok(ack),
+            // Before 2.11, this acknowledges an ID whose message is not stored yet.
+            Ok(_) => own_error(
+                STREAM_DUPLICATE_MESSAGE_CONFLICT,
+                "duplicate message id is in process",
+            ),
+            Err(error) => error.into(),
+        };
+        if self.may_be_stored(&setback) {
+            self.doubt_began.get_or_insert(began);
+        }
+        Err(setback)
+    }
+
+    pub(super) fn may_be_stored(&self, setback: &Setback) -> bool {
+        let status = setback.status.with_facts(self.js.settings.facts);
+        status.verdict().in_doubt()
+    }
+
+    pub(super) fn is_in_doubt(&self) -> bool {
+        self.doubt_began.is_some()
+    }
+
+    /// Returns whether it is too late for another copy, if the server forgets the first one after
+    /// `window`.
+    pub(super) fn have_used_half_of(&self, window: Duration) -> bool {
+        let age = |began: Moment| began.age.saturating_add(began.instant.elapsed());
+        window != Duration::MAX && self.doubt_began.is_some_and(|it| age(it) >= window / 2)
+    }
+
+    pub(super) fn resumable(
+        &self,
+        mut error: CallError,
+        id: String,
+        revision: Option<u64>,
+    ) -> CallError {
+        error.0.resume = Some(Resume {
+            id,
+            first_sent: self.doubt_began.unwrap_or(self.began).time,
+            revision,
+        });
+        error
     }
 }
 
-impl fmt::Display for PublishError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(&self.error, f)
+pub(super) fn check_id(id: &str) -> Result<(), Setback> {
+    if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_graphic()) {
+        let message = format!("invalid message ID {id:?}");
+        return Err(unsent(nats::INVALID_ARG, message));
     }
+    Ok(())
 }
 
-impl std::error::Error for PublishError {
-    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        self.error.source()
-    }
+pub(super) fn refused(mistake: Setback, resume: Option<&Resume>) -> CallError {
+    let mut error = CallError::refused(mistake, resume.is_some());
+    error.0.resume = resume.cloned();
+    error
+}
+
+pub(super) fn unsent(code: Code, message: impl Into<String>) -> Setback {
+    own_error(code, message).unsent()
+}
+
+/// Returns an error of the client's type for a failure that it has no kind for.
+fn own_error(code: Code, message: impl Into<String>) -> Setback {
+    let message = message.into();
+    let error = PublishError::with_source(PublishErrorKind::Other, message.clone());
+    Setback::new(Status::from_code(code), error).noting(message)
 }

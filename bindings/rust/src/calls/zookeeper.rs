@@ -3,21 +3,23 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use derrno::codes::zookeeper::BADARGUMENTS;
-use derrno::retry::{Retry, RetryError, Verification};
-use derrno::{Facts, Operation, Status};
-use tokio::sync::Mutex;
-use zookeeper_client::{self as zk, Acl, Acls, Client, Connector, CreateMode, Stat};
+use derrno::Operation;
+use derrno::retry::StopReason;
+use zookeeper_client::{
+    self as zk, Acl, Acls, Client, Connector, CreateMode, Error, LockClient, MultiWriteError,
+    MultiWriteResult, OwnedLockClient, Stat,
+};
 
-use super::{Settings, refuse};
-use crate::{Error, RetryExt};
+use super::receipts::{Sessions, Settlement, Transaction, lost_lock, receipt_mode};
+use super::{CallError, Setback, Settings, run};
 
 /// The default of the server's `jute.maxbuffer`.
 const DEFAULT_MAX_REQUEST_SIZE: usize = 0xf_ffff;
-/// How long one attempt waits for a new session.
-const MAX_CONNECT_WAIT: Duration = Duration::from_secs(10);
+const ANY_VERSION: i32 = -1;
+const RECEIPT_NAME_LENGTH: usize = 32;
 // The sizes of the parts of a request, in bytes. A string or a list starts with an integer.
 const INT: usize = 4;
+const LONG: usize = 8;
 const REQUEST_HEADER: usize = 2 * INT;
 const MULTI_HEADER: usize = 2 * INT + 1;
 
@@ -26,221 +28,440 @@ const MULTI_HEADER: usize = 2 * INT + 1;
 ///
 /// ```
 /// # async fn example() -> anyhow::Result<()> {
-/// let connector = zookeeper_client::Client::connector();
-/// let zk = derrno_clients::ZooKeeper::connect(connector, "127.0.0.1:2181").await?;
-/// zk.create_once("/orders/17", b"3 apples").await?;
+/// use zookeeper_client::{Acls, Client, CreateMode};
+///
+/// let zk = derrno_clients::ZooKeeper::connect(Client::connector(), "zk:2181", "/receipts").await?;
+/// zk.create("/order", b"new", CreateMode::Persistent, Acls::anyone_all()).await?;
+/// zk.set_data("/order", b"paid", Some(0)).await?;
 /// # Ok(()) }
 /// ```
+///
+/// A write creates a small node, its *receipt*, in the same transaction. After a lost response, the
+/// receipt shows whether the write was applied. A result that was lost with its response is `None`.
+/// Nothing is sent while the client is known to be disconnected. A write continues in a new session
+/// if the old one expires, so use [`with_lock`](Self::with_lock) if it relies on a lock.
+///
+/// # Errors
+/// A write fails with the client's own error. An invalid path, or a request above
+/// [the size limit](Self::max_request_size), fails before anything is sent. If an outage outlasts
+/// the timeout, a write can end in doubt, and you can [`settle`](Self::settle) it later. For the
+/// server's limits, see `docs/systems/zookeeper.md` in the repository.
+///
+/// # Cancel safety
+/// Dropping a future leaves its write in doubt, and loses the receipt that could settle it.
 #[derive(Clone, Debug)]
 pub struct ZooKeeper {
-    session: Arc<Session>,
-    settings: Settings,
-    acls: Arc<[Acl]>,
+    pub(super) sessions: Arc<Sessions>,
+    pub(super) settings: Settings,
+    pub(super) receipts: Arc<str>,
+    pub(super) locks: Vec<Arc<OwnedLockClient>>,
+    chroot: Arc<str>,
     max_request_size: usize,
-    is_resumed: bool,
-}
-
-#[derive(Debug)]
-struct Session {
-    connector: Connector,
-    cluster: String,
-    root_length: usize,
-    client: Mutex<Client>,
 }
 
 impl ZooKeeper {
     /// Opens a session with `cluster`, which is a connection string such as `"a:2181,b:2181/app"`.
     ///
+    /// `receipts` is the absolute path of a directory for nothing but receipts, which clients can
+    /// share. If it is missing when it is first needed, it is created with `Acls::anyone_all()`.
+    ///
     /// # Errors
-    /// Returns the error of `Connector::connect`.
-    pub async fn connect(connector: Connector, cluster: &str) -> Result<ZooKeeper, zk::Error> {
-        let client = connector.clone().connect(cluster).await?;
-        let session = Session {
-            root_length: root_length(&client),
-            client: client.into(),
-            cluster: cluster.to_owned(),
-            connector,
-        };
+    /// Fails if `receipts` is invalid or `/`, or with the error of `Connector::connect`.
+    pub async fn connect(
+        connector: Connector,
+        cluster: &str,
+        receipts: &str,
+    ) -> Result<ZooKeeper, CallError> {
+        if !is_below_root(receipts) {
+            return Err(CallError::refused(invalid_path(receipts), false));
+        }
+        let sessions = Sessions::new(connector, cluster);
+        let client = sessions.client().await.map_err(without_session)?;
         Ok(ZooKeeper {
-            session: session.into(),
+            sessions: sessions.into(),
             settings: Settings::default(),
-            acls: Acls::anyone_all().iter().cloned().collect(),
+            receipts: receipts.into(),
+            locks: Vec::new(),
+            chroot: client.path().into(),
             max_request_size: DEFAULT_MAX_REQUEST_SIZE,
-            is_resumed: false,
         })
     }
 
-    setters!();
+    setters!(settings);
 
-    /// Sets the ACL of new nodes. By default, anyone has all permissions. This client must be able
-    /// to read the nodes.
-    #[must_use]
-    pub fn acls(mut self, acls: Acls<'_>) -> Self {
-        self.acls = acls.iter().cloned().collect();
-        self
-    }
-
-    /// States the server's `jute.maxbuffer` in bytes, which is 1,048,575 by default. A larger
-    /// request fails before anything is sent, because the server would drop the connection.
+    /// States the server's `jute.maxbuffer` in bytes, which is 1,048,575 by default. It limits a
+    /// whole request, including its paths, ACLs and receipt, because the server responds to a
+    /// larger one by closing the connection.
     #[must_use]
     pub fn max_request_size(mut self, bytes: usize) -> Self {
         self.max_request_size = bytes;
         self
     }
 
-    /// Returns a clone whose calls repeat ones that ended in doubt, or were interrupted by a crash,
-    /// as in `zk.resumed().create_once(path, data)`. Such a call starts in doubt.
-    #[must_use]
-    pub fn resumed(&self) -> ZooKeeper {
-        ZooKeeper {
-            is_resumed: true,
-            ..self.clone()
+    /// Returns a client for reads, watches and locks. If the session has ended, this waits for a
+    /// new one, for up to the session timeout.
+    ///
+    /// # Errors
+    /// Fails with the error of `Connector::connect`. This call is never in doubt.
+    pub async fn client(&self) -> Result<Client, CallError> {
+        self.sessions.client().await.map_err(without_session)
+    }
+
+    /// Returns a wrapper whose writes are applied only while `lock` is held, which the server
+    /// checks in the same transaction. Once the lock is lost, they fail with `NoNode`.
+    ///
+    /// The new wrapper owns the lock, and releases it when its last clone is dropped. Calling this
+    /// method on it adds a second lock.
+    ///
+    /// # Errors
+    /// Fails if the lock's session has ended, or if it was not acquired with
+    /// [this wrapper's client](Self::client).
+    pub fn with_lock(&self, lock: impl ZooKeeperLock) -> Result<ZooKeeper, CallError> {
+        let lock = lock.owned();
+        let client = lock.client();
+        if client.state().is_terminated() {
+            return Err(CallError::refused(lost_lock(lock.lock_path()), false));
         }
+        if !self.sessions.is_current(client) || client.path() != &*self.chroot {
+            let mistake = Error::BadArguments(&"the lock belongs to another session or chroot");
+            return Err(CallError::refused(mistake.into(), false));
+        }
+        let mut locked = self.clone();
+        locked.locks.push(lock.into());
+        Ok(locked)
     }
 
-    /// Returns a client for all other calls, after opening a new session if the last has ended.
+    /// Creates a node, and returns its path. That of a sequential node is `None` if the response
+    /// was lost. If the session ends during the call, an ephemeral node is created in the next one.
     ///
     /// # Errors
-    /// Returns the error of connecting, with the fact `NOT_SENT`.
-    pub async fn client(&self) -> Result<Client, Error> {
-        let session = &self.session;
-        let renew = async {
-            let mut client = session.client.lock().await;
-            if client.state().is_terminated() {
-                *client = session.connector.clone().connect(&session.cluster).await?;
-            }
-            Ok::<_, Error>(client.clone())
-        };
-        // During an outage, each task in the mutex's queue would otherwise wait for all before it.
-        let result = tokio::time::timeout(MAX_CONNECT_WAIT, renew).await;
-        (result.unwrap_or_else(|elapsed| Err(elapsed.into())))
-            .map_err(|error| error.with_facts(Facts::NOT_SENT))
-    }
-
-    /// Creates a persistent node once, and returns its `Stat`. Its parent must exist.
-    ///
-    /// If the node exists with the same data, the call is done, so it can be repeated. To compete
-    /// for a name, use data that identifies the caller.
-    ///
-    /// # Errors
-    /// Unless the error is in doubt, this call created nothing. If the node is ephemeral or has
-    /// other data, the error is the client's `NodeExists`, even after a lost response. An invalid
-    /// path or a request above [the size limit](Self::max_request_size) fails before anything is
-    /// sent.
-    ///
-    /// # Limits
-    /// If a response is lost, and another client deletes the node before the resend, it is created
-    /// again. If that client changes the node instead, the call ends in doubt.
-    pub async fn create_once(&self, path: &str, data: &[u8]) -> Result<Stat, RetryError<Error>> {
-        let entries = self.acls.iter();
-        let acls: usize = (entries.map(|acl| 3 * INT + acl.scheme().len() + acl.id().len())).sum();
-        let full_path = self.session.root_length + path.len();
-        self.check_size(REQUEST_HEADER + full_path + data.len() + acls + 4 * INT)?;
-        let options = CreateMode::Persistent.with_acls(Acls::new(&self.acls));
-        let create = |_| async {
-            let (stat, _) = self.client().await?.create(path, data, &options).await?;
-            Ok::<_, Error>(stat)
-        };
-        let read_back = |_| async {
-            let client = self.client().await?;
-            client.sync(path).await?; // this server may be behind the leader
-            Ok(match client.get_data(path).await? {
-                (_, stat) if stat.ephemeral_owner != 0 => Verification::RuledOut,
-                (stored, stat) if stored == data => Verification::Found(stat),
-                (_, stat) if stat.version == 0 => Verification::RuledOut,
-                _ => Verification::NotFound, // a change hides who created the node
-            })
-        };
-        let retry = self.retry(Operation::UNIQUE.new_session());
-        let retry = retry.dedup_window(Duration::MAX).verify_with(read_back);
-        retry.call(create).await
-    }
-
-    /// Sets a node's data if `lock` is still held, which the server checks in the same transaction.
-    ///
-    /// # Errors
-    /// Unless the error is in doubt, this call changed nothing. If the lock is lost after a lost
-    /// response, nothing can show whether the write came first, so the call ends in doubt. An
-    /// invalid path or a request above [the size limit](Self::max_request_size) fails before
-    /// anything is sent.
-    ///
-    /// # Limits
-    /// A resend sets the same data again, so the node's version can rise by more than one. Make one
-    /// call at a time for each node, and write to it only under the lock.
-    pub async fn set_locked(
+    /// See [`ZooKeeper`].
+    pub async fn create(
         &self,
-        lock: &impl ZooKeeperLock,
         path: &str,
         data: &[u8],
-    ) -> Result<Stat, RetryError<Error>> {
-        let (client, lock_path) = lock.parts();
-        let paths = 2 * root_length(client) + lock_path.len() + path.len();
-        self.check_size(REQUEST_HEADER + 3 * MULTI_HEADER + paths + data.len() + 5 * INT)?;
-        let retry = self.retry(Operation::IDEMPOTENT);
-        retry.call(|_| lock.set_data(path, data)).await
+        mode: CreateMode,
+        acls: Acls<'_>,
+    ) -> Result<Option<String>, CallError> {
+        let step = Step::create(path, data, mode, acls, None);
+        Ok(match self.commit_one(step).await? {
+            Some(MultiWriteResult::Create { path, .. }) => Some(path),
+            _ => (!is_sequential(mode)).then(|| path.to_owned()),
+        })
     }
 
-    fn retry(&self, operation: Operation) -> Retry<'_> {
-        let retry = Retry::new(self.settings.timeout, operation).facts(self.settings.facts);
-        let retry = retry.on_retry(&*self.settings.on_retry);
-        if self.is_resumed {
-            retry.resumed()
+    /// Sets a node's data. Returns its new `Stat`, or `None` if the response was lost.
+    ///
+    /// # Errors
+    /// See [`ZooKeeper`].
+    pub async fn set_data(
+        &self,
+        path: &str,
+        data: &[u8],
+        expected_version: Option<i32>,
+    ) -> Result<Option<Stat>, CallError> {
+        let step = Step::new(path, Action::SetData(data.into(), expected_version));
+        Ok(match self.commit_one(step).await? {
+            Some(MultiWriteResult::SetData { stat }) => Some(stat),
+            _ => None,
+        })
+    }
+
+    /// Deletes a node. Of several clients that try, only one succeeds.
+    ///
+    /// # Errors
+    /// See [`ZooKeeper`].
+    pub async fn delete(&self, path: &str, expected_version: Option<i32>) -> Result<(), CallError> {
+        let step = Step::new(path, Action::Delete(expected_version));
+        self.commit_one(step).await.map(drop)
+    }
+
+    /// Starts a transaction.
+    pub fn new_multi_writer(&self) -> MultiWriter<'_> {
+        MultiWriter {
+            zk: self,
+            steps: Vec::new(),
+        }
+    }
+
+    /// Returns whether the write whose error has this [receipt](CallError::receipt) was applied. If
+    /// it was not, it never will be, and you can make it again.
+    ///
+    /// The call sends no write of yours and keeps the receipt, so it can be repeated, even by
+    /// another process.
+    ///
+    /// # Errors
+    /// Every error is in doubt, including that for a receipt outside this wrapper's directory.
+    pub async fn settle(&self, receipt: &str) -> Result<bool, CallError> {
+        let is_digit = |byte: u8| matches!(byte, b'0'..=b'9' | b'a'..=b'f');
+        let (directory, name) = receipt.rsplit_once('/').unwrap_or_default();
+        let is_name = name.len() == RECEIPT_NAME_LENGTH && name.bytes().all(is_digit);
+        let result = if directory == &*self.receipts && is_name {
+            let retry = self.settings.retry(Operation::IDEMPOTENT.new_session());
+            run(retry.resumed(), &mut Settlement { zk: self, receipt }).await
         } else {
-            retry
-        }
+            let note = format!("{receipt:?} is not a receipt in {}", self.receipts);
+            Err(CallError::refused(invalid_path(receipt).noting(note), true))
+        };
+        result.map_err(|mut error| {
+            error.0.receipt = Some(receipt.to_owned());
+            error
+        })
     }
 
-    fn check_size(&self, bytes: usize) -> Result<(), RetryError<Error>> {
-        let limit = self.max_request_size;
-        if bytes <= limit {
-            return Ok(());
+    async fn commit(&self, steps: Vec<Step>) -> Result<Option<Vec<MultiWriteResult>>, CallError> {
+        let checked = self.check(&steps);
+        checked.map_err(|mistake| CallError::refused(mistake, false))?;
+        let retry = self.settings.retry(Operation::SINGLE_WRITE.new_session());
+        let mut transaction = Transaction::new(self, steps);
+        let mut result = run(retry, &mut transaction).await;
+        let timeout = self.settings.timeout;
+        match (&mut result, transaction.sent) {
+            (Ok(_), Some((receipt, _))) => self.sessions.delete(receipt, timeout).await,
+            (Err(error), Some((receipt, _))) => error.0.receipt = Some(receipt),
+            (_, None) => {}
         }
-        let message = format!("the request has {bytes} bytes, but the server accepts {limit}");
-        let error = Error::new(Status::from_code(BADARGUMENTS), message);
-        Err(refuse(error, self.is_resumed))
+        result
+    }
+
+    async fn commit_one(&self, step: Step) -> Result<Option<MultiWriteResult>, CallError> {
+        let results = self.commit(vec![step]).await;
+        let results = results.map_err(CallError::map_source::<MultiWriteError, Error>)?;
+        Ok(results.and_then(|mut results| results.pop()))
+    }
+
+    /// Returns the steps that check the locks.
+    pub(super) fn checks(&self) -> Vec<Step> {
+        let paths = self.locks.iter().map(|lock| lock.lock_path());
+        let check = |path| Step::new(path, Action::Check(ANY_VERSION));
+        paths.map(check).collect()
+    }
+
+    fn check(&self, steps: &[Step]) -> Result<(), Setback> {
+        if let Some(step) = steps.iter().find(|step| !step.has_valid_path()) {
+            return Err(invalid_path(&step.path));
+        }
+        let size = |step: &Step| step.size(self.chroot.trim_end_matches('/'));
+        let receipt = size(&Step::receipt(&self.receipts, false)) + 1 + RECEIPT_NAME_LENGTH;
+        let others: usize = self.checks().iter().chain(steps).map(size).sum();
+        let bytes = REQUEST_HEADER + receipt + others + MULTI_HEADER;
+        let limit = self.max_request_size;
+        if bytes > limit {
+            let note = format!("the request has {bytes} bytes, but `max_request_size` is {limit}");
+            let mistake = Error::BadArguments(&"the request is too large");
+            return Err(Setback::from(mistake).noting(note));
+        }
+        Ok(())
     }
 }
 
-/// Returns how many bytes the client's chroot adds to a path.
-fn root_length(client: &Client) -> usize {
-    client.path().trim_end_matches('/').len()
+/// The operations of one transaction; see [`ZooKeeper::new_multi_writer`].
+///
+/// ```
+/// # async fn example(zk: derrno_clients::ZooKeeper) -> anyhow::Result<()> {
+/// let mut writer = zk.new_multi_writer();
+/// writer.add_delete("/jobs/17", None);
+/// writer.add_set_data("/last-job", b"17", None);
+/// writer.commit().await?;
+/// # Ok(()) }
+/// ```
+#[derive(Debug)]
+#[must_use = "nothing is sent until you `commit` it"]
+pub struct MultiWriter<'a> {
+    zk: &'a ZooKeeper,
+    steps: Vec<Step>,
+}
+
+impl MultiWriter<'_> {
+    /// Adds the creation of a node.
+    pub fn add_create(&mut self, path: &str, data: &[u8], mode: CreateMode, acls: Acls<'_>) {
+        self.steps.push(Step::create(path, data, mode, acls, None));
+    }
+
+    /// Adds the creation of a persistent node with a TTL, as for `CreateOptions::with_ttl`.
+    pub fn add_create_with_ttl(
+        &mut self,
+        path: &str,
+        data: &[u8],
+        mode: CreateMode,
+        acls: Acls<'_>,
+        ttl: Duration,
+    ) {
+        let step = Step::create(path, data, mode, acls, Some(ttl));
+        self.steps.push(step);
+    }
+
+    /// Adds a change of a node's data.
+    pub fn add_set_data(&mut self, path: &str, data: &[u8], expected_version: Option<i32>) {
+        let action = Action::SetData(data.into(), expected_version);
+        self.steps.push(Step::new(path, action));
+    }
+
+    /// Adds the deletion of a node.
+    pub fn add_delete(&mut self, path: &str, expected_version: Option<i32>) {
+        let action = Action::Delete(expected_version);
+        self.steps.push(Step::new(path, action));
+    }
+
+    /// Adds the condition that a node has this version.
+    pub fn add_check_version(&mut self, path: &str, version: i32) {
+        self.steps.push(Step::new(path, Action::Check(version)));
+    }
+
+    /// Applies the operations exactly once. Returns their results, or `None` if the response was
+    /// lost.
+    ///
+    /// # Errors
+    /// See [`ZooKeeper`]. If an operation fails, none is applied, and the client's
+    /// `MultiWriteError` has its index. If the transaction creates an ephemeral node among other
+    /// changes, and both its response and its session are lost, the call ends in doubt: only the
+    /// other changes remain.
+    pub async fn commit(self) -> Result<Option<Vec<MultiWriteResult>>, CallError> {
+        self.zk.commit(self.steps).await
+    }
+}
+
+/// One operation of a transaction. The client's own writer can be sent only once, in one session.
+#[derive(Debug)]
+pub(super) struct Step {
+    pub(super) path: String,
+    action: Action,
+}
+
+#[derive(Debug)]
+enum Action {
+    Create(Vec<u8>, CreateMode, Vec<Acl>, Option<Duration>),
+    SetData(Vec<u8>, Option<i32>),
+    Delete(Option<i32>),
+    Check(i32),
+}
+
+impl Step {
+    fn new(path: &str, action: Action) -> Step {
+        let path = path.to_owned();
+        Step { path, action }
+    }
+
+    fn create(
+        path: &str,
+        data: &[u8],
+        mode: CreateMode,
+        acls: Acls<'_>,
+        ttl: Option<Duration>,
+    ) -> Step {
+        Step::new(path, Action::Create(data.into(), mode, acls.to_vec(), ttl))
+    }
+
+    /// Nobody may change a receipt, and anybody may read it, so that settling does not depend on
+    /// the application's ACLs.
+    pub(super) fn receipt(path: &str, is_ephemeral: bool) -> Step {
+        let mode = receipt_mode(is_ephemeral);
+        Step::create(path, b"", mode, Acls::anyone_read(), None)
+    }
+
+    pub(super) fn is_ephemeral(&self) -> bool {
+        use CreateMode::{Ephemeral, EphemeralSequential};
+        matches!(
+            self.action,
+            Action::Create(_, Ephemeral | EphemeralSequential, ..)
+        )
+    }
+
+    pub(super) fn is_check(&self) -> bool {
+        matches!(self.action, Action::Check(_))
+    }
+
+    pub(super) fn add_to(&self, writer: &mut zk::MultiWriter<'_>) -> Result<(), Error> {
+        match &self.action {
+            Action::Create(data, mode, acls, ttl) => {
+                let mut options = mode.with_acls(Acls::new(acls));
+                if let Some(ttl) = ttl {
+                    options = options.with_ttl(*ttl);
+                }
+                writer.add_create(&self.path, data, &options)
+            }
+            Action::SetData(data, version) => writer.add_set_data(&self.path, data, *version),
+            Action::Delete(version) => writer.add_delete(&self.path, *version),
+            Action::Check(version) => writer.add_check_version(&self.path, *version),
+        }
+    }
+
+    fn has_valid_path(&self) -> bool {
+        match self.action {
+            Action::SetData(..) | Action::Check(_) if self.path == "/" => true,
+            // The server appends the number first, so such a path may end with a slash.
+            Action::Create(_, mode, ..) if is_sequential(mode) && self.path != "/" => {
+                is_below_root(&format!("{}0", self.path))
+            }
+            _ => is_below_root(&self.path),
+        }
+    }
+
+    /// Returns how many bytes the operation takes in a request. `chroot` is empty if there is none.
+    fn size(&self, chroot: &str) -> usize {
+        let path = match &*self.path {
+            "/" => chroot.len().max(1),
+            path => chroot.len() + path.len(),
+        };
+        let arguments = match &self.action {
+            Action::Create(data, _, acls, ttl) => {
+                let entry = |acl: &Acl| 3 * INT + acl.scheme().len() + acl.id().len();
+                let acls: usize = acls.iter().map(entry).sum();
+                3 * INT + data.len() + acls + ttl.map_or(0, |_| LONG)
+            }
+            Action::SetData(data, _) => 2 * INT + data.len(),
+            Action::Delete(_) | Action::Check(_) => INT,
+        };
+        MULTI_HEADER + INT + path + arguments
+    }
+}
+
+fn is_sequential(mode: CreateMode) -> bool {
+    mode == CreateMode::PersistentSequential || mode == CreateMode::EphemeralSequential
+}
+
+/// Checks a path as the server does. The client accepts a last name of `.` or `..`, and characters
+/// that Java encodes as surrogates.
+fn is_below_root(path: &str) -> bool {
+    let is_forbidden =
+        |c: char| c.is_control() || matches!(c, '\u{e000}'..='\u{f8ff}' | '\u{fff0}'..);
+    let is_name = |name: &str| !matches!(name, "" | "." | "..") && !name.contains(is_forbidden);
+    (path.strip_prefix('/')).is_some_and(|names| names.split('/').all(is_name))
+}
+
+fn invalid_path(path: &str) -> Setback {
+    Setback::from(Error::BadArguments(&"invalid path")).noting(format!("invalid path {path:?}"))
+}
+
+fn without_session(error: Error) -> CallError {
+    let reason = match error {
+        Error::Timeout => StopReason::Deadline,
+        _ => StopReason::NotRetryable,
+    };
+    let note = format!("cannot open a session: {error}");
+    CallError::refused(Setback::from(error).noting(note).ending_with(reason), false)
 }
 
 /// A lock of zookeeper-client: `LockClient` or `OwnedLockClient`. This trait is sealed.
-pub trait ZooKeeperLock: Held {}
+pub trait ZooKeeperLock: sealed::Lock {}
 
 mod sealed {
-    use zookeeper_client::{Client, Error, Stat};
-
-    pub trait Held: Sync {
-        fn parts(&self) -> (&Client, &str);
-        fn set_data(
-            &self,
-            path: &str,
-            data: &[u8],
-        ) -> impl Future<Output = Result<Stat, Error>> + Send;
+    pub trait Lock {
+        fn owned(self) -> zookeeper_client::OwnedLockClient;
     }
 }
-use sealed::Held;
 
-macro_rules! locks {
-    ($($lock:ty),*) => {$(
-        impl ZooKeeperLock for $lock {}
+impl ZooKeeperLock for LockClient<'_> {}
+impl ZooKeeperLock for OwnedLockClient {}
 
-        impl Held for $lock {
-            fn parts(&self) -> (&Client, &str) {
-                (self.client(), self.lock_path())
-            }
-
-            fn set_data(
-                &self,
-                path: &str,
-                data: &[u8],
-            ) -> impl Future<Output = Result<Stat, zk::Error>> + Send {
-                <$lock>::set_data(self, path, data, None)
-            }
-        }
-    )*};
+impl sealed::Lock for LockClient<'_> {
+    fn owned(self) -> OwnedLockClient {
+        self.into_owned()
+    }
 }
 
-locks!(zk::LockClient<'_>, zk::OwnedLockClient);
+impl sealed::Lock for OwnedLockClient {
+    fn owned(self) -> OwnedLockClient {
+        self
+    }
+}

@@ -1,27 +1,72 @@
-//! Tests what the fault matrix does not about the ready-made calls.
+//! Tests what the fault matrix and the explorer cannot see of the ready-made calls.
 
-use std::sync::{Arc, Mutex};
+use std::error::Error as _;
 use std::time::{Duration, SystemTime};
 
-use async_nats::jetstream::stream::Config;
+use async_nats::HeaderMap;
+use async_nats::jetstream::kv::{self, CreateError, CreateErrorKind, UpdateError, UpdateErrorKind};
+use async_nats::jetstream::{self, Context, stream};
+use derrno::Kind;
 use derrno::retry::StopReason;
-use derrno::{Kind, ToStatus};
-use derrno_clients::{Error, JetStream, Resume, RetryError, ZooKeeper};
-use zookeeper_client::{Acls, Client, CreateMode, LockPrefix};
+use derrno_clients::{
+    CallError, JetStream, KeyValue, Operation, Resume, Retry, RetryExt, ZooKeeper, from_error,
+    may_retry,
+};
+use futures_util::future::join_all;
+use zookeeper_client::CreateMode::{Persistent, PersistentSequential};
+use zookeeper_client::{
+    Acls, Client, Connector, Error, LockPrefix, MultiWriteError, MultiWriteResult, OwnedLockClient,
+};
 
-use crate::proxy::{ACK, Fault, ZOOKEEPER};
+use crate::nats::{bucket, connect};
+use crate::proxy::{ALWAYS, Fault, NATS, Proxy, ZOOKEEPER};
+use crate::until;
 
-const WINDOW: Duration = Duration::from_hours(1);
+const HOUR: Duration = Duration::from_hours(1);
 const MAX_REQUEST_SIZE: usize = 0xf_ffff;
+const OPEN: Acls = Acls::anyone_all();
+const RECEIPTS: &str = "/var/receipts";
 
-async fn zookeeper(root: &str) -> ZooKeeper {
-    let connector = || Client::connector().with_session_timeout(Duration::from_secs(30));
-    let address = crate::address(ZOOKEEPER);
-    let zk = ZooKeeper::connect(connector(), &address).await.unwrap();
-    zk.create_once(root, b"").await.unwrap();
-    ZooKeeper::connect(connector(), &(address + root))
-        .await
-        .unwrap()
+fn connector() -> Connector {
+    Client::connector().with_session_timeout(Duration::from_secs(60))
+}
+
+/// Creates `root`, and connects with it as the chroot.
+pub(crate) async fn zookeeper(address: &str, root: &str) -> ZooKeeper {
+    let (client, options) = (connector().connect(address), Persistent.with_acls(OPEN));
+    let client = client.await.unwrap();
+    client.create(root, b"", &options).await.unwrap();
+    let cluster = format!("{address}{root}");
+    let zk = ZooKeeper::connect(connector(), &cluster, RECEIPTS).await;
+    zk.unwrap().timeout(HOUR)
+}
+
+async fn lock(client: &Client) -> OwnedLockClient {
+    let prefix = LockPrefix::new_shared("/lock-").unwrap();
+    client.lock(prefix, b"", OPEN).await.unwrap().into_owned()
+}
+
+async fn key_value(context: &Context, config: kv::Config) -> KeyValue {
+    let name = context.create_key_value(config).await.unwrap().name;
+    let js = JetStream::new(context.clone());
+    js.get_key_value(name).await.unwrap()
+}
+
+async fn stream(context: &Context, name: &str) -> stream::Stream {
+    let config = stream::Config {
+        subjects: vec![format!("{name}.>")],
+        duplicate_window: HOUR,
+        ..name.into()
+    };
+    context.create_stream(config).await.unwrap()
+}
+
+fn resume(id: &str, revision: Option<u64>) -> Resume {
+    Resume {
+        id: id.into(),
+        first_sent: SystemTime::now(),
+        revision,
+    }
 }
 
 fn percent_decode(text: &str) -> String {
@@ -34,151 +79,357 @@ fn percent_decode(text: &str) -> String {
     String::from_utf8(bytes).unwrap()
 }
 
-#[tokio::test]
-#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
-async fn bad_input_fails_before_anything_is_sent() {
-    let (_, context) = crate::nats::connect().await;
-    let js = JetStream::new(context);
-    let zk = zookeeper("/bad-input").await.max_request_size(1_000);
-    let client = zk.client().await.unwrap();
-    let prefix = LockPrefix::new_curator("/locks", "l").unwrap();
-    zk.create_once("/locks", b"").await.unwrap();
-    let lock = client.lock(prefix, b"", Acls::anyone_all()).await.unwrap();
-    let is_refused = |error: &RetryError<Error>| {
-        let kind = error.last_error().unwrap().verdict().kind();
-        !error.in_doubt() && error.attempts <= 1 && kind == Kind::INVALID_ARGUMENT
-    };
-    for case in crate::cases("bad-input.csv") {
-        let (value, large) = (percent_decode(&case[2]), [0; 1_000]);
-        let was_refused = match (&*case[0], &*case[1], &*value) {
-            (_, _, "<wrong_type>") => continue, // it does not compile
-            ("create" | "create_sequential_once" | "claim", ..) => continue, // not in Rust
-            ("publish", "id", id) => is_refused(&js.publish("a", "").id(id).await.unwrap_err()),
-            ("publish", "subject", subject) => {
-                is_refused(&js.publish(subject, "").await.unwrap_err())
-            }
-            ("create_once", "path", path) => {
-                is_refused(&zk.create_once(path, b"").await.unwrap_err())
-            }
-            ("create_once", "data", "<over_limit>") => {
-                is_refused(&zk.create_once("/a", &large).await.unwrap_err())
-            }
-            ("set_locked", "path", path) => {
-                is_refused(&zk.set_locked(&lock, path, b"").await.unwrap_err())
-            }
-            ("set_locked", "data", "<over_limit>") => {
-                is_refused(&zk.set_locked(&lock, "/locks", &large).await.unwrap_err())
-            }
-            _ => panic!("unknown case {case:?}"),
-        };
-        assert!(was_refused, "{case:?}");
-    }
-    assert!(
-        zk.resumed()
-            .create_once("", b"")
-            .await
-            .unwrap_err()
-            .in_doubt()
-    );
+fn is_refusal(error: Option<CallError>) -> bool {
+    error.is_some_and(|error| {
+        let kind = from_error(&error).verdict().kind();
+        !error.in_doubt() && error.attempts() == 0 && kind == Kind::INVALID_ARGUMENT
+    })
 }
 
 #[tokio::test]
 #[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
-async fn an_ephemeral_node_is_not_taken_for_the_persistent_one() {
-    let zk = zookeeper("/ephemeral").await;
-    let client = zk.client().await.unwrap();
-    let ephemeral = CreateMode::Ephemeral.with_acls(Acls::anyone_all());
-    client.create("/a", b"same", &ephemeral).await.unwrap();
-    assert!(!zk.create_once("/a", b"same").await.unwrap_err().in_doubt());
+async fn bad_input_fails_before_anything_is_sent() {
+    let (_, context) = connect().await;
+    let kv = key_value(&context, bucket("bad-input")).await;
+    let (js, address) = (JetStream::new(context), crate::address(ZOOKEEPER));
+    let zk = zookeeper(&address, "/bad-input").await;
+    let zk = zk.max_request_size(1_000);
+    for case in crate::cases("bad-input.csv") {
+        let value = percent_decode(&case[2]);
+        let error = match (&*case[0], &*case[1], &*value) {
+            (_, _, "<wrong_type>") => continue, // it does not compile
+            ("publish", "id", id) => js.publish("a", "").id(id).await.err(),
+            ("publish", "subject", subject) => js.publish(subject, "").await.err(),
+            ("create", "key", key) => kv.create(key, "").await.err(),
+            ("update", "key", key) => kv.update(key, "", 1).await.err(),
+            ("multi", "receipts", path) => {
+                ZooKeeper::connect(connector(), &address, path).await.err()
+            }
+            ("multi", "path", path) => zk.create(path, b"", Persistent, OPEN).await.err(),
+            ("multi", "data", "<over_limit>") => zk.set_data("/", &[0; 1_000], None).await.err(),
+            _ => panic!("unknown case {case:?}"),
+        };
+        assert!(is_refusal(error), "{case:?}");
+    }
+    assert!(is_refusal(zk.delete("/\u{1f34e}", None).await.err()));
+    assert!(is_refusal(kv.delete("k", 0).await.err()));
+    let mut headers = HeaderMap::new();
+    headers.insert("Nats-Msg-Id", "one");
+    let two_ids = js.publish("a", "").id("other").headers(headers);
+    assert!(is_refusal(two_ids.await.err()));
 
-    // No change can make the node persistent, so a change hides nothing.
-    client.set_data("/a", b"same", None).await.unwrap();
-    let error = zk.resumed().create_once("/a", b"same").await.unwrap_err();
-    assert!(!error.in_doubt(), "{error}");
+    // The earlier call may have been applied, whatever is wrong with this one.
+    let (message, key) = (resume("one", None), resume("one", Some(1)));
+    let elsewhere = format!("/{}", "0".repeat(32));
+    for error in [
+        js.publish("a", "")
+            .id("other")
+            .resume(message.clone())
+            .await
+            .err(),
+        js.publish("a", "").resume(key.clone()).await.err(),
+        kv.update("k", "", 2).resume(key).await.err(),
+        kv.create("k", "").resume(message).await.err(),
+        zk.settle(&elsewhere).await.err(),
+        zk.settle(&format!("{RECEIPTS}/a")).await.err(),
+    ] {
+        let error = error.unwrap();
+        assert!(error.in_doubt() && error.attempts() == 0, "{error}");
+        assert!(error.resume().is_some() || error.receipt().is_some());
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn zookeeper_writes_have_the_results_and_errors_of_the_client() {
+    let zk = zookeeper(&crate::address(ZOOKEEPER), "/results").await;
+    let client = zk.client().await.unwrap();
+    let path = zk.create("/a", b"", Persistent, OPEN).await.unwrap();
+    assert_eq!(path.unwrap(), "/a");
+    let path = zk.create("/a/", b"", PersistentSequential, Acls::anyone_read());
+    let path = path.await.unwrap().unwrap();
+    assert_eq!(path, "/a/0000000000");
+    assert_eq!(client.get_acl(&path).await.unwrap().0, *Acls::anyone_read());
+
+    let exists = zk.create("/a", b"", Persistent, OPEN).await.unwrap_err();
+    let source = exists.source().unwrap().downcast_ref();
+    assert!(exists.is_conflict() && source == Some(&Error::NodeExists));
+    assert!(exists.receipt().is_none());
+    let missing = zk.delete("/b", None).await.unwrap_err();
+    assert!(!missing.is_conflict() && missing.failed_with() == Some(&Error::NoNode));
+
+    let commit = |version| {
+        let mut writer = zk.new_multi_writer();
+        writer.add_create_with_ttl("/b", b"", Persistent, OPEN, HOUR);
+        writer.add_check_version("/a", version);
+        writer.commit()
+    };
+    let error = commit(1).await.unwrap_err();
+    let (index, source) = (1, Error::BadVersion);
+    assert!(error.is_conflict() && error.failed_with() == Some(&source));
+    let expected = MultiWriteError::OperationFailed { index, source };
+    assert_eq!(error.failed_with(), Some(&expected));
+    let results = commit(0).await.unwrap().unwrap();
+    assert!(matches!(
+        results[..],
+        [MultiWriteResult::Create { .. }, MultiWriteResult::Check]
+    ));
+    assert!(client.list_children(RECEIPTS).await.unwrap().is_empty());
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn a_write_fails_if_its_receipt_is_forbidden() {
+    let zk = zookeeper(&crate::address(ZOOKEEPER), "/forbidden").await;
+    let client = zk.client().await.unwrap();
+    let (open, closed) = (Persistent.with_acls(OPEN), Acls::anyone_read());
+    client.mkdir(RECEIPTS, &open).await.unwrap();
+    client.set_acl(RECEIPTS, &closed, None).await.unwrap();
+    let in_directory = zk.create("/a", b"", Persistent, OPEN).await.unwrap_err();
+    client.delete(RECEIPTS, None).await.unwrap();
+    client.set_acl("/var", &closed, None).await.unwrap();
+    let in_parent = zk.create("/a", b"", Persistent, OPEN).await.unwrap_err();
+    for error in [in_directory, in_parent] {
+        assert_eq!(error.failed_with(), Some(&Error::NoAuth));
+        assert!(error.to_string().contains(RECEIPTS), "{error}");
+    }
+    assert_eq!(client.check_stat("/a").await, Ok(None));
 }
 
 #[tokio::test]
 #[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
 async fn the_size_limit_is_exactly_that_of_the_server() {
-    let zk = zookeeper("/size").await;
+    let zk = zookeeper(&crate::address(ZOOKEEPER), "/size").await;
+    let zk = zk.with_lock(lock(&zk.client().await.unwrap()).await);
+    let (zk, data) = (zk.unwrap(), vec![0; MAX_REQUEST_SIZE]);
+    let write = async |zk: &ZooKeeper, size: usize| {
+        let mut writer = zk.new_multi_writer();
+        writer.add_create_with_ttl("/a", b"", Persistent, OPEN, HOUR);
+        writer.add_set_data("/", &data[..size], None);
+        writer.add_delete("/a", None);
+        writer.commit().await
+    };
+    let mut size = MAX_REQUEST_SIZE;
+    while let Err(error) = write(&zk, size).await {
+        assert_eq!(error.attempts(), 0, "{size}: {error}");
+        size -= 1;
+    }
+    // The server drops the connection if there is one more byte.
+    let unlimited = zk.max_request_size(usize::MAX).timeout(Duration::ZERO);
+    assert_eq!(write(&unlimited, size + 1).await.unwrap_err().attempts(), 1);
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn a_wrapper_holds_only_a_lock_of_its_own_session() {
+    let address = crate::address(ZOOKEEPER);
+    let zk = zookeeper(&address, "/locks").await;
     let client = zk.client().await.unwrap();
-    zk.create_once("/locks", b"").await.unwrap();
-    let prefix = LockPrefix::new_curator("/locks", "l").unwrap();
-    let lock = client.lock(prefix, b"", Acls::anyone_all()).await.unwrap();
-    let unlimited = zk
-        .clone()
-        .max_request_size(usize::MAX)
-        .timeout(Duration::ZERO);
-    let data = vec![0; MAX_REQUEST_SIZE];
-    for is_locked in [false, true] {
-        let write = async |zk: &ZooKeeper, path, size: usize| match is_locked {
-            false => zk.create_once(path, &data[..size]).await,
-            true => zk.set_locked(&lock, "/a", &data[..size]).await,
-        };
-        let mut size = MAX_REQUEST_SIZE;
-        while let Err(error) = write(&zk, "/a", size).await {
-            assert_eq!(error.attempts, 0, "{size}: {error}");
-            size -= 1;
-        }
-        // The server drops the connection if there is one more byte.
-        assert!(
-            write(&unlimited, "/b", size + 1)
-                .await
-                .unwrap_err()
-                .in_doubt()
-        );
+    let other = connector().connect(&(address + "/locks")).await.unwrap();
+    assert!(is_refusal(zk.with_lock(lock(&other).await).err()));
+    let without_chroot = client.clone().chroot("/").unwrap();
+    assert!(is_refusal(zk.with_lock(lock(&without_chroot).await).err()));
+
+    let locked = zk.with_lock(lock(&client).await).unwrap();
+    assert!(locked.set_data("/", b"", None).await.unwrap().is_some());
+    drop(locked);
+    let second = lock(&client).await; // the first has been released
+    let path = second.lock_path().to_owned();
+    let locked = zk.with_lock(second).unwrap();
+    client.delete(&path, None).await.unwrap();
+    let error = locked.set_data("/", b"", None).await.unwrap_err();
+    assert_eq!(error.failed_with(), Some(&Error::NoNode));
+    assert!(error.to_string().contains(&path), "{error}");
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn nothing_is_sent_without_a_session_and_no_successor_is_taken_for_the_holder() {
+    let proxy = Proxy::start(ZOOKEEPER);
+    let zk = zookeeper(&proxy.address, "/outage").await;
+    let client = zk.client().await.unwrap();
+    let held = lock(&client).await;
+    let path = held.lock_path().to_owned();
+    let locked = zk.with_lock(held).unwrap();
+    let assert_unsent = async || {
+        let once = zk.clone().timeout(Duration::ZERO);
+        let error = once.set_data("/", b"", None).await.unwrap_err();
+        assert!(!error.in_doubt() && error.stop_reason() == StopReason::Deadline);
+        assert!(may_retry(&error, Operation::SINGLE_WRITE.new_session()));
+    };
+
+    proxy.reject(true);
+    let is_down = async || client.state() != zookeeper_client::SessionState::SyncConnected;
+    until("the client is disconnected", is_down).await;
+    assert_unsent().await;
+    let (closer, address) = (connector(), crate::address(ZOOKEEPER));
+    let closer = closer.with_session(client.session().clone());
+    drop(closer.connect(&address).await); // which ends the session
+    proxy.reject(false);
+    until("it has expired", async || client.state().is_terminated()).await;
+    proxy.reject(true);
+    assert_unsent().await;
+    proxy.reject(false);
+
+    zk.create(&path, b"", Persistent, OPEN).await.unwrap();
+    let error = locked.set_data("/", b"", None).await.unwrap_err();
+    assert_eq!(error.failed_with(), Some(&Error::NoNode));
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn a_publish_keeps_its_headers_and_reports_its_retries() {
+    let (_, context) = connect().await;
+    let (sender, mut retries) = tokio::sync::mpsc::unbounded_channel();
+    let js = JetStream::new(context.clone()).timeout(HOUR);
+    let js = js.on_retry(move |attempts, _| sender.send(attempts).unwrap());
+    let mut headers = HeaderMap::new();
+    headers.insert("traceparent", "17");
+    headers.insert("Nats-Msg-Id", "one");
+    let publish = js
+        .publish("HEADERS.a", "")
+        .id("one")
+        .headers(headers.clone());
+    let (ack, stream) = tokio::join!(publish, async {
+        assert_eq!(retries.recv().await, Some(1));
+        stream(&context, "HEADERS").await
+    });
+    let stored = stream.get_raw_message(ack.unwrap().sequence).await.unwrap();
+    assert_eq!(stored.headers, headers);
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn concurrent_calls_share_one_lookup_and_a_later_call_makes_its_own() {
+    let (proxy, context) = connect().await;
+    stream(&context, "SHARED").await;
+    let js = JetStream::new(context);
+    let publish = async |subject: String| {
+        let (js, resume) = (js.clone(), resume(&subject, None));
+        js.publish(subject, "").resume(resume).await
+    };
+    proxy.record();
+    for result in join_all((0..100).map(|n| publish(format!("SHARED.{n}")))).await {
+        result.unwrap();
+    }
+    assert_eq!(proxy.count("PUB $JS.API.STREAM."), 2);
+    assert!(publish("SHARED.0".into()).await.unwrap().duplicate);
+    assert_eq!(proxy.count("PUB $JS.API.STREAM."), 4);
+    for result in join_all((0..100).map(|_| publish("mapped".into()))).await {
+        assert_eq!(result.unwrap_err().stop_reason(), StopReason::DedupWindow);
+    }
+    assert_eq!(proxy.count("PUB $JS.API.STREAM."), 5);
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn a_message_is_not_resent_unless_its_window_and_age_are_known() {
+    let (proxy, context) = connect().await;
+    stream(&context, "WINDOW").await;
+    let mut impatient = context.clone();
+    impatient.set_timeout(Duration::from_millis(100));
+    // The server does not answer a request without the permission either.
+    proxy.inject(Fault::LoseRequest, "$JS.API.STREAM.", ALWAYS);
+    let unstated = JetStream::new(impatient).timeout(Duration::ZERO);
+    let stated = JetStream::new(context).dedup_window(HOUR);
+    let (now, mut future) = (resume("one", None), resume("one", None));
+    future.first_sent += HOUR;
+    for (js, resume, advice) in [(&unstated, &now, "dedup_window"), (&stated, &future, "")] {
+        let error = js.publish("WINDOW.a", "").resume(resume.clone()).await;
+        let error = error.unwrap_err();
+        assert_eq!(error.stop_reason(), StopReason::DedupWindow);
+        assert_eq!(error.resume().as_ref(), Some(resume));
+        assert!(error.to_string().contains(advice), "{error}");
+        assert!(!may_retry(&anyhow::Error::new(error), Operation::READ));
+    }
+    let ack = stated.publish("WINDOW.a", "").resume(now).await;
+    assert!(!ack.unwrap().duplicate);
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn a_closed_client_fails_at_once() {
+    let drained = async_nats::connect(crate::address(NATS)).await.unwrap();
+    drained.drain().await.unwrap();
+    let proxy = Proxy::start(NATS);
+    let options = async_nats::ConnectOptions::new().max_reconnects(1);
+    let exhausted = options.connect(&proxy.address).await.unwrap();
+    proxy.reject(true);
+    for client in [drained, exhausted] {
+        until("it is closed", async || client.flush().await.is_err()).await;
+        let js = JetStream::new(jetstream::new(client));
+        let error = js.publish("a", "").await.unwrap_err();
+        assert!(!error.in_doubt() && error.attempts() == 1, "{error:?}");
+        assert_eq!(from_error(&error).verdict().kind(), Kind::CLOSED);
     }
 }
 
 #[tokio::test]
 #[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
-async fn a_publish_in_doubt_is_resumed_only_within_half_of_the_window() {
-    let (proxy, mut context) = crate::nats::connect().await;
-    let config = Config {
-        duplicate_window: WINDOW,
-        .."RESUMED".into()
+async fn only_a_conflict_that_has_failed_has_the_error_of_the_client() {
+    let (_, context) = connect().await;
+    let kv = key_value(&context, bucket("conflicts")).await;
+    let revision = kv.create("k", "").await.unwrap();
+    let exists = kv.create("k", "").await.unwrap_err();
+    let kind = exists.failed_with().map(CreateError::kind);
+    assert!(exists.is_conflict() && kind == Some(CreateErrorKind::AlreadyExists));
+    kv.update("k", "", revision).await.unwrap();
+    let stale = kv.delete("k", revision).await.unwrap_err();
+    let kind = stale.failed_with().map(UpdateError::kind);
+    assert!(stale.is_conflict() && kind == Some(UpdateErrorKind::WrongLastRevision));
+    assert!(stale.resume().is_none());
+
+    let create = |_| async { anyhow::Ok(kv.create("k", "").await?) };
+    let enclosing = Retry::new(HOUR, Operation::SINGLE_WRITE).call(create).await;
+    assert!(!enclosing.unwrap_err().in_doubt());
+
+    kv.store().put("k", "".into()).await.unwrap();
+    let update = kv.update("k", "", revision);
+    let hidden = update.resume(resume("one", Some(revision))).await;
+    let hidden = hidden.unwrap_err();
+    assert!(hidden.in_doubt() && !hidden.is_conflict());
+    assert!(hidden.failed_with::<UpdateError>().is_none());
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn a_key_with_a_ttl_is_resent_only_during_half_of_it() {
+    let (_, context) = connect().await;
+    let config = kv::Config {
+        limit_markers: Some(HOUR),
+        ..bucket("ttl")
     };
-    let mut stream = context.create_stream(config).await.unwrap();
-    let patient = JetStream::new(context.clone());
-    context.set_timeout(Duration::from_secs(3));
+    let kv = key_value(&context, config).await;
+    let mut late = resume("one", Some(0));
+    late.first_sent -= HOUR / 2;
+    let error = kv.create_with_ttl("k", "", HOUR).resume(late).await;
+    assert_eq!(error.unwrap_err().stop_reason(), StopReason::DedupWindow);
+    let revision = kv.create_with_ttl("k", "", HOUR).await.unwrap();
+    let stored = kv.store().stream.get_raw_message(revision).await.unwrap();
+    assert_eq!(stored.headers.get("Nats-TTL").unwrap().as_str(), "3600");
+}
 
-    proxy.inject(Fault::LoseResponse, ACK, 1);
-    let once = JetStream::new(context.clone()).timeout(Duration::ZERO);
-    let error = once.publish("RESUMED", "first").await.unwrap_err();
-    assert_eq!(
-        (error.stop_reason, error.attempts),
-        (StopReason::Deadline, 1)
-    );
-    let resume = error.resume().expect("it is in doubt");
-    for first_sent in [resume.first_sent - WINDOW / 2, SystemTime::now() + WINDOW] {
-        let late = Resume {
-            first_sent,
-            ..resume.clone()
-        };
-        let error = patient
-            .publish("RESUMED", "first")
-            .resume(late.clone())
-            .await
-            .unwrap_err();
-        assert_eq!(
-            (error.stop_reason, error.attempts),
-            (StopReason::DedupWindow, 0)
-        );
-        assert_eq!(error.resume(), Some(late));
-    }
-    let ack = patient
-        .publish("RESUMED", "first")
-        .resume(resume)
-        .await
-        .unwrap();
-    assert!(ack.duplicate);
-
-    let retries = Arc::new(Mutex::new(Vec::new()));
-    let seen = Arc::clone(&retries);
-    let js = JetStream::new(context).timeout(WINDOW);
-    let js = js.on_retry(move |attempts, _| seen.lock().unwrap().push(attempts));
-    proxy.inject(Fault::LoseResponse, ACK, 2);
-    js.publish("RESUMED", "second").await.unwrap();
-    assert_eq!(retries.lock().unwrap()[..2], [1, 2]);
-    assert_eq!(stream.info().await.unwrap().state.messages, 2);
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn a_write_goes_through_the_domain_and_to_the_origin_of_a_mirror() {
+    let (proxy, context) = connect().await;
+    let domain = jetstream::with_domain(context.client(), "hub");
+    let origin = key_value(&domain, bucket("origin")).await;
+    let config = kv::Config {
+        mirror: Some(stream::Source {
+            name: "origin".into(),
+            external: Some(stream::External {
+                api_prefix: "$JS.hub.API".into(),
+                delivery_prefix: None,
+            }),
+            ..Default::default()
+        }),
+        ..bucket("mirror")
+    };
+    let mirror = key_value(&context, config).await;
+    proxy.record();
+    let revision = origin.create("k", "").await.unwrap();
+    mirror.update("k", "new", revision).await.unwrap();
+    assert_eq!(proxy.count("HPUB $JS.hub.API.$KV.origin.k "), 2);
+    assert_eq!(origin.store().get("k").await.unwrap().unwrap(), "new");
 }

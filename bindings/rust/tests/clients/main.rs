@@ -21,6 +21,8 @@ mod classify;
 mod counter;
 mod errors;
 mod first_programs;
+#[path = "../../examples/recipes/jobs.rs"]
+mod jobs;
 mod nats;
 mod proxy;
 mod tutorial;

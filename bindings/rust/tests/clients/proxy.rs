@@ -1,6 +1,6 @@
 //! Controls a relay of tests/programs/python/relay.py, which loses chosen messages.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, Command, Stdio};
 
@@ -20,6 +20,7 @@ pub(crate) enum Fault {
 pub(crate) struct Proxy {
     pub(crate) address: String,
     remote: RefCell<Child>,
+    is_down: Cell<bool>,
 }
 
 impl Proxy {
@@ -30,6 +31,7 @@ impl Proxy {
         let mut proxy = Proxy {
             address: String::new(),
             remote: RefCell::new(remote.spawn().unwrap()),
+            is_down: Cell::new(false),
         };
         let framing = if server == NATS { "nats" } else { "zookeeper" };
         let address = crate::address(server);
@@ -48,8 +50,24 @@ impl Proxy {
         self.eval(&format!("relay.inject({action}, b{marker:?}, {count})"));
     }
 
-    pub(crate) fn remaining_faults(&self) -> usize {
-        self.eval("relay.remaining").parse().unwrap()
+    /// Closes the open connections and refuses new ones, or accepts them again.
+    pub(crate) fn reject(&self, is_down: bool) {
+        self.is_down.set(is_down);
+        self.eval(match is_down {
+            true => "(outage := relay.rejecting()).__enter__()",
+            false => "outage.__exit__(None, None, None)",
+        });
+    }
+
+    /// Starts to record the messages for [`count`](Self::count).
+    pub(crate) fn record(&self) {
+        self.eval("(seen := [])");
+        self.eval("setattr(relay, 'intercept', lambda _, __, data: seen.append(data) or data)");
+    }
+
+    pub(crate) fn count(&self, start: &str) -> usize {
+        let expression = format!("sum(data.startswith(b{start:?}) for data in seen)");
+        self.eval(&expression).parse().unwrap()
     }
 
     fn eval(&self, expression: &str) -> String {
@@ -62,6 +80,9 @@ impl Proxy {
 
 impl Drop for Proxy {
     fn drop(&mut self) {
+        if self.is_down.get() {
+            self.reject(false); // Python would hang if it had to do this while it exits
+        }
         // Tests that only need a connection drop the handle, but keep using the relay.
         std::mem::forget(self.remote.get_mut().stdin.take());
     }

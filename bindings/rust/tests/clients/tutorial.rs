@@ -4,10 +4,14 @@ use std::process::Command;
 use std::time::Duration;
 
 use async_nats::jetstream::stream::Config;
+use derrno_clients::JetStream;
+use futures_util::future::try_join_all;
+use zookeeper_client::{Acls, CreateMode};
 
-use crate::counter::increment;
+use crate::counter::sell_one;
+use crate::jobs::submit_and_take;
 use crate::nats::{bucket, connect};
-use crate::proxy::{ACK, Fault, NATS};
+use crate::proxy::{NATS, ZOOKEEPER};
 
 #[tokio::test]
 #[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
@@ -33,25 +37,29 @@ async fn a_repeated_order_is_stored_once() {
 
 #[tokio::test]
 #[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
-async fn each_increment_is_counted_once() {
-    const WORKERS: usize = 8;
-    const TOKENS: [&str; 3] = ["a", "b", "c"];
-    let (proxy, js) = connect().await;
-    let kv = js.create_key_value(bucket("counter")).await.unwrap();
-    kv.put("n", r#"{"count": 0}"#.into()).await.unwrap();
-    proxy.inject(Fault::LoseResponse, ACK, 2);
-    let mut workers = tokio::task::JoinSet::new();
-    for worker in 0..WORKERS {
-        let (kv, worker) = (kv.clone(), worker.to_string());
-        workers.spawn(async move {
-            for token in TOKENS {
-                increment(&kv, "n", &worker, token).await.unwrap();
-            }
-        });
-    }
-    workers.join_all().await;
-    assert_eq!(proxy.remaining_faults(), 0);
-    let value = kv.get("n").await.unwrap().unwrap();
-    let counter: serde_json::Value = serde_json::from_slice(&value).unwrap();
-    assert_eq!(counter["count"], WORKERS * TOKENS.len());
+async fn each_item_is_sold_once() {
+    const STOCK: u32 = 24;
+    let (_, context) = connect().await;
+    context.create_key_value(bucket("stock")).await.unwrap();
+    let js = JetStream::new(context);
+    let kv = js.get_key_value("stock").await.unwrap();
+    kv.create("apples", STOCK.to_string()).await.unwrap();
+    let sales = (0..STOCK).map(|_| sell_one(&kv, "apples"));
+    let mut left = try_join_all(sales).await.unwrap();
+    left.sort_unstable();
+    assert_eq!(left, Vec::from_iter(0..STOCK));
+    assert!(sell_one(&kv, "apples").await.is_err());
+}
+
+#[tokio::test]
+#[ignore = "needs a server; run `cargo test --test live rust_clients::` in the repository root"]
+async fn every_job_is_taken() {
+    let zk = crate::calls::zookeeper(&crate::address(ZOOKEEPER), "/tutorial").await;
+    let client = zk.client().await.unwrap();
+    let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
+    client.create("/jobs", b"", &options).await.unwrap();
+    let workers = (0..3).map(|_| submit_and_take(&zk));
+    try_join_all(workers).await.unwrap();
+    let (jobs, stat) = client.get_children("/jobs").await.unwrap();
+    assert_eq!((jobs.len(), stat.cversion), (0, 6)); // three creations and three deletions
 }

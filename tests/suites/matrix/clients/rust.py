@@ -26,16 +26,18 @@ def client(name, system, writes, **fields):
         system=system,
         version=re.search(f'"{name}"\nversion = "(.*)"', (CRATE / "Cargo.lock").read_text())[1],
         command=lambda _: [build(), system],
-        writes={kind: kind for kind in writes},
+        writes={PLAIN: PLAIN} | writes,
         **fields,
     )
 
 
 CLIENTS = [
-    client("async-nats", "nats", (PLAIN, RECIPE)),
-    client("zookeeper-client", "zookeeper", (PLAIN, RECIPE, LOCKED)),
+    client("async-nats", "nats", {RECIPE: RECIPE, "create": RECIPE}),
+    client(
+        "zookeeper-client", "zookeeper", {"create": RECIPE, "sequential": RECIPE, LOCKED: LOCKED}
+    ),
     # A record that is queued when the connection closes can stall until the caller's timeout.
     client(
-        "fluss-rs", "fluss", (PLAIN, RECIPE), has_timeout=False, hides_unsent=("down", "idle_close")
+        "fluss-rs", "fluss", {RECIPE: RECIPE}, has_timeout=False, hides_unsent=("down", "idle_close")
     ),
 ]

@@ -1,0 +1,280 @@
+//! Commits a ZooKeeper transaction exactly once, by creating a receipt in the same transaction.
+//!
+//! An empty receipt shows that its attempt was applied. One that has data was created alone, which
+//! prevents its attempt from ever being applied.
+
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use derrno::retry::{Retry, StopReason, Verification};
+use derrno::{Operation, Status, codes};
+use futures_util::future::{BoxFuture, FutureExt, Shared};
+use zookeeper_client::{
+    Acls, Client, Connector, CreateMode, Error, MultiWriteError, MultiWriteResult, SessionId,
+    SessionState,
+};
+
+use super::zookeeper::{Step, ZooKeeper};
+use super::{Call, Setback, random_id};
+
+const CANCELED: &[u8] = b"canceled";
+
+type Opening = Shared<BoxFuture<'static, Result<Client, Error>>>;
+
+/// Replaces a session that has ended, which zookeeper-client does not do.
+#[derive(Debug)]
+pub(super) struct Sessions {
+    connector: Connector,
+    cluster: String,
+    latest: Mutex<Opening>,
+}
+
+impl Sessions {
+    pub(super) fn new(connector: Connector, cluster: &str) -> Sessions {
+        Sessions {
+            latest: open(connector.clone(), cluster.to_owned()).into(),
+            cluster: cluster.to_owned(),
+            connector,
+        }
+    }
+
+    /// Returns the result of the latest attempt to open a session, unless that is still running.
+    /// Starts another if the session is unusable, and also returns the attempt that is now latest.
+    fn renew(&self) -> (Option<Result<Client, Error>>, Opening) {
+        let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
+        let result = latest.peek().cloned();
+        let has_ended = match &result {
+            Some(Ok(client)) => client.state().is_terminated(),
+            result => result.is_some(),
+        };
+        if has_ended {
+            *latest = open(self.connector.clone(), self.cluster.clone());
+        }
+        (result, latest.clone())
+    }
+
+    /// Waits for a session that has not ended.
+    pub(super) async fn client(&self) -> Result<Client, Error> {
+        self.renew().1.await
+    }
+
+    pub(super) fn is_current(&self, client: &Client) -> bool {
+        matches!(self.renew().0, Some(Ok(own)) if own.session_id() == client.session_id())
+    }
+
+    /// Returns a client that is connected now. Any other would queue a request until it has
+    /// reconnected or expired, which can outlast the call's timeout and leaves a write in doubt.
+    fn connected(&self) -> Result<Client, Setback> {
+        let error = match self.renew().0 {
+            Some(Ok(client)) => match client.state() {
+                SessionState::SyncConnected | SessionState::ConnectedReadOnly => return Ok(client),
+                SessionState::Disconnected => Error::ConnectionLoss,
+                SessionState::AuthFailed => Error::AuthFailed,
+                SessionState::Expired | SessionState::Closed => Error::SessionExpired,
+            },
+            Some(Err(error)) => error,
+            None => Error::ConnectionLoss,
+        };
+        Err(Setback::from(error).unsent())
+    }
+
+    /// Starts to delete a receipt, and repeats that in the background if it is lost.
+    pub(super) async fn delete(self: &Arc<Self>, receipt: String, timeout: Duration) {
+        // The task must not keep the session and its ephemeral nodes alive.
+        let sessions = Arc::downgrade(self);
+        let enqueue = move || {
+            let client = sessions.upgrade().ok_or(Error::ClientClosed)?.connected()?;
+            Ok::<_, Setback>(client.delete(&receipt, None))
+        };
+        let mut first = Some(enqueue());
+        let attempt = move |_| {
+            let response = first.take().unwrap_or_else(&enqueue);
+            async move { Ok::<_, Setback>(response?.await?) }
+        };
+        // A leftover is harmless, so the outcome is ignored.
+        let retry = Retry::new(timeout, Operation::IDEMPOTENT.new_session());
+        tokio::spawn(retry.run_async(tokio::time::sleep, attempt));
+        // Let the client's task, which was woken first, send the request before the program exits.
+        let _ = tokio::spawn(async {}).await;
+    }
+}
+
+/// Opens a session in the background, so that no call has to wait for it.
+fn open(connector: Connector, cluster: String) -> Opening {
+    let opening = async move { connector.connect(&cluster).await };
+    let opening = opening.boxed().shared();
+    tokio::spawn(opening.clone());
+    opening
+}
+
+/// One transaction.
+pub(super) struct Transaction<'a> {
+    zk: &'a ZooKeeper,
+    steps: Vec<Step>,
+    has_ephemeral: bool,
+    /// The end of the session undoes such a write. Its receipt goes too, so it is repeated.
+    is_ephemeral: bool,
+    /// The receipt and the session of the latest attempt.
+    pub(super) sent: Option<(String, SessionId)>,
+}
+
+impl<'a> Transaction<'a> {
+    pub(super) fn new(zk: &'a ZooKeeper, steps: Vec<Step>) -> Transaction<'a> {
+        let has_ephemeral = steps.iter().any(Step::is_ephemeral);
+        let lasts = |step: &Step| !step.is_ephemeral() && !step.is_check();
+        Transaction {
+            is_ephemeral: has_ephemeral && !steps.iter().any(lasts),
+            has_ephemeral,
+            steps,
+            zk,
+            sent: None,
+        }
+    }
+
+    /// Sends the transaction with a new receipt, and returns the response.
+    async fn multi(
+        &mut self,
+        client: &Client,
+    ) -> Result<Result<Vec<MultiWriteResult>, MultiWriteError>, Setback> {
+        let receipt = format!("{}/{}", self.zk.receipts, random_id());
+        let (creation, checks) = (Step::receipt(&receipt, self.is_ephemeral), self.zk.checks());
+        let mut writer = client.new_multi_writer();
+        for step in [&creation].into_iter().chain(&checks).chain(&self.steps) {
+            let added = step.add_to(&mut writer);
+            added.map_err(|mistake| Setback::from(mistake).unsent())?;
+        }
+        self.sent = Some((receipt, client.session_id()));
+        Ok(writer.commit().await)
+    }
+}
+
+impl Call for Transaction<'_> {
+    /// The results are `None` if they were lost.
+    type Output = Option<Vec<MultiWriteResult>>;
+    const CAN_VERIFY: bool = true;
+
+    async fn send(&mut self) -> Result<Self::Output, Setback> {
+        let (zk, client) = (self.zk, self.zk.sessions.connected()?);
+        // A lock's node ends with its session, and a successor's node can have the same name.
+        let session = client.session_id();
+        if let Some(lock) = (zk.locks.iter()).find(|it| it.client().session_id() != session) {
+            return Err(lost_lock(lock.lock_path()).unsent());
+        }
+        let mut response = self.multi(&client).await?;
+        if let Err(MultiWriteError::OperationFailed {
+            index: 0,
+            source: Error::NoNode,
+        }) = response
+        {
+            create_directory(zk, &client).await?;
+            response = self.multi(&client).await?;
+        }
+        let own_steps = 1 + zk.locks.len();
+        let (index, source) = match response {
+            Ok(results) => return Ok(Some(results.into_iter().skip(own_steps).collect())),
+            Err(MultiWriteError::RequestFailed { source }) => return Err(source.into()),
+            Err(MultiWriteError::OperationFailed { index, source }) => (index, source),
+        };
+        Err(match index.checked_sub(own_steps) {
+            Some(index) => {
+                let note = format!("{source}: {}", self.steps[index].path);
+                Setback::from(MultiWriteError::OperationFailed { index, source }).noting(note)
+            }
+            None if index == 0 => without_receipt(zk, source),
+            None if source == Error::NoNode => lost_lock(zk.locks[index - 1].lock_path()),
+            None => source.into(),
+        })
+    }
+
+    async fn verify(&mut self) -> Result<Verification<Self::Output>, Setback> {
+        let Some((receipt, session)) = self.sent.clone() else {
+            return Ok(Verification::RuledOut);
+        };
+        let (zk, client) = (self.zk, self.zk.sessions.connected()?);
+        // The server rejects the requests of a session that has ended, so a cancellation has to
+        // last only as long as the session that sent the attempt.
+        let is_same_session = client.session_id() == session;
+        match cancel(zk, &client, &receipt, is_same_session).await? {
+            None => Ok(Verification::NotFound),
+            Some(false) => Ok(Verification::RuledOut),
+            Some(true) if self.has_ephemeral && !is_same_session => {
+                let note = "the write was applied, but its ephemeral node is gone";
+                Err(Setback::stop(StopReason::SessionLost, note))
+            }
+            Some(true) => Ok(Verification::Found(None)),
+        }
+    }
+}
+
+/// One call of [`ZooKeeper::settle`].
+pub(super) struct Settlement<'a> {
+    pub(super) zk: &'a ZooKeeper,
+    pub(super) receipt: &'a str,
+}
+
+impl Call for Settlement<'_> {
+    type Output = bool;
+
+    async fn send(&mut self) -> Result<bool, Setback> {
+        let client = self.zk.sessions.connected()?;
+        let was_applied = cancel(self.zk, &client, self.receipt, false).await?;
+        was_applied.ok_or_else(|| too_early("the receipt was removed while it was read"))
+    }
+}
+
+/// Cancels an attempt, unless it has been applied. Returns whether it has, or `None` if its receipt
+/// disappeared between the two requests.
+async fn cancel(
+    zk: &ZooKeeper,
+    client: &Client,
+    receipt: &str,
+    is_ephemeral: bool,
+) -> Result<Option<bool>, Setback> {
+    let options = receipt_mode(is_ephemeral).with_acls(Acls::anyone_read());
+    let mut created = client.create(receipt, CANCELED, &options).await;
+    if created == Err(Error::NoNode) {
+        create_directory(zk, client).await?;
+        created = client.create(receipt, CANCELED, &options).await;
+    }
+    match created {
+        Ok(_) => return Ok(Some(false)),
+        Err(Error::NodeExists) => {}
+        Err(error) => return Err(error.into()),
+    }
+    // A receipt never changes, so even a server that lags cannot give a wrong answer.
+    match client.check_stat(receipt).await? {
+        None => Ok(None),
+        Some(stat) if stat.data_length > 0 => Ok(Some(false)),
+        Some(stat) if [0, client.session_id().0].contains(&stat.ephemeral_owner) => Ok(Some(true)),
+        Some(_) => Err(too_early("the session that made the write has not ended")),
+    }
+}
+
+pub(super) fn receipt_mode(is_ephemeral: bool) -> CreateMode {
+    match is_ephemeral {
+        true => CreateMode::Ephemeral,
+        false => CreateMode::Persistent,
+    }
+}
+
+async fn create_directory(zk: &ZooKeeper, client: &Client) -> Result<(), Setback> {
+    let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
+    let created = client.mkdir(&zk.receipts, &options).await;
+    created.map_err(|error| without_receipt(zk, error).unsent())
+}
+
+/// The client's errors do not name a node, so this one would seem to be about the caller's.
+fn without_receipt(zk: &ZooKeeper, error: Error) -> Setback {
+    let note = format!("cannot create a receipt in {}: {error}", zk.receipts);
+    Setback::from(error).noting(note)
+}
+
+pub(super) fn lost_lock(path: &str) -> Setback {
+    Setback::from(Error::NoNode).noting(format!("the lock {path} has been lost"))
+}
+
+/// Returns an error that makes the loop ask again until the deadline.
+fn too_early(message: &str) -> Setback {
+    let status = Status::from_code(codes::zookeeper::OPERATIONTIMEOUT);
+    Setback::new(status, message)
+}
