@@ -7,11 +7,13 @@ static char held[200]; // the path of the lock node
 static int64_t holder; // its session
 static struct derrno_receipt receipt; // of the last write
 
-// The first write waits for the connection.
 static bool open_client(void) {
     zoo_set_debug_level(ZOO_LOG_LEVEL_ERROR);
     session_timeout_ms = timeout_ms;
-    return get_handle(addresses) != NULL;
+    for (int waited_ms = 0; waited_ms < timeout_ms; waited_ms++, usleep(1000)) {
+        if (derrno_zookeeper_ready(get_handle(addresses)) == ZOK) return true;
+    }
+    return false;
 }
 
 static void close_client(void) {
