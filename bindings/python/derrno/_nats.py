@@ -154,7 +154,8 @@ class JetStream:
             if headers and MESSAGE_ID in headers:
                 id = _agreed(id, headers[MESSAGE_ID])
             id = checked_id(id)
-            all_headers = {**headers, MESSAGE_ID: id} if headers else {MESSAGE_ID: id}
+            # The ID goes first, because 2.10 misses it if an earlier header contains its name.
+            all_headers = {MESSAGE_ID: id, **headers} if headers else {MESSAGE_ID: id}
             if stream is not None:
                 all_headers[_EXPECTED_STREAM] = stream
             if msg_ttl is not None:

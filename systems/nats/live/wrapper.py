@@ -117,6 +117,11 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
         self.assertEqual((await self.js.get_msg(self.name, ack.seq)).headers["Trace"], "1")
         self.assertEqual(len(headers), 2)
 
+    async def test_a_header_that_mentions_the_id_does_not_hide_it(self):
+        after_next(self.js.client, "publish")
+        await self.js.publish(self.name, headers={"Original-Nats-Msg-Id": "a"})
+        self.assertEqual(await self.stored(), 1)
+
     async def test_the_headers_count_towards_the_size_limit(self):
         payload = bytes(self.nc.max_payload - len("NATS/1.0\r\nNats-Msg-Id: a\r\n\r\n"))
         await self.js.publish(self.name, payload, id="a")
