@@ -50,7 +50,8 @@ NATS_STORES: Final = "nats.js.kv", "nats.js.object_store"
 # A frame of Python 3.10 knows only the last part of its function's name.
 _USES = {(module, name.rpartition(".")[2]): use for (module, name), use in NAMES.items()}
 MARKS: Final = {function: use for function, use in _USES.items() if isinstance(use, int)}
-POOL_TRACEBACKS: Final = {name for name, use in _USES.items() if use == POOL_TRACEBACK}
+# Without their modules, because the pools of other libraries use the same names.
+POOL_TRACEBACKS: Final = {name for (_, name), use in _USES.items() if use == POOL_TRACEBACK}
 _ATTRIBUTES = {use: name for (_, name), use in _USES.items()}
 
 

@@ -30,18 +30,19 @@ class Trace:
     def __init__(self, error: BaseException) -> None:
         self.error, self.is_group, cause = error, _is_group(type(error)), error.__cause__
         # A process pool's copy has lost its traceback and its causes.
-        self.is_pool_copy = (type(cause).__module__, type(cause).__name__) in POOL_TRACEBACKS
+        self.is_pool_copy = type(cause).__name__ in POOL_TRACEBACKS
         self.causes = self.replaced = causes_of(error)
         self.marks, module = 0, ""
-        caught, entry = getattr(error.__context__, "__traceback__", None), error.__traceback__
+        context, entry = error.__context__, error.__traceback__
+        caught = getattr(context, "__traceback__", None)
         while entry is not None:
             frame = entry.tb_frame
             caller, module = module, _module(frame)
             mark = MARKS.get((module, frame.f_code.co_name), 0)
             self.marks |= LATER_STEP if mark == STORE_PURGE and caller in NATS_STORES else mark
             # One that an outer caller was already handling has nothing to do with the call.
-            if caught and caught.tb_frame is frame and error.__context__ and not self.causes:
-                self.replaced = [error.__context__]
+            if caught and caught.tb_frame is frame and context is not None and not self.causes:
+                self.replaced = [context]
             entry = entry.tb_next
         if _package(module) in _MATRIX_CLIENTS:
             self.marks |= RAISED_BY_CLIENT

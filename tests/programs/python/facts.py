@@ -405,6 +405,12 @@ class ForeignNames(unittest.TestCase):
                 # An attribute of an instance is set by its constructor.
                 self.assertTrue(last in vars(found) or last in found.__init__.__code__.co_names)
 
+    def test_the_copy_of_another_librarys_pool_is_in_doubt(self):
+        for name in "RemoteTraceback", "_RemoteTraceback":
+            error = kazoo.exceptions.NodeExistsError()
+            error.__cause__ = type(name, (Exception,), {})()
+            self.assertTrue(from_error(error).in_doubt)
+
 
 class HostileText(unittest.TestCase):
     def test_quoted_text_does_not_change_the_verdict(self):
