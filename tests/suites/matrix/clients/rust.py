@@ -38,6 +38,10 @@ CLIENTS = [
     ),
     # A record that is queued when the connection closes can stall until the caller's timeout.
     client(
-        "fluss-rs", "fluss", {RECIPE: RECIPE}, has_timeout=False, hides_unsent=("down", "idle_close")
+        "fluss-rs",
+        "fluss",
+        {RECIPE: RECIPE},
+        has_timeout=False,
+        hides_unsent=("down", "idle_close"),
     ),
 ]
