@@ -230,7 +230,7 @@ class _Write(Copies):
             return RULED_OUT
         if named is not None and not self.is_unanswered:
             # Only a former leader can be behind, and a single replica has none.
-            if named > revision or named < revision and (await self.settings()).num_replicas == 1:
+            if named > revision or named < revision and await self.has_one_replica():
                 return RULED_OUT
         # Any replica can answer: it has only committed messages, and both proofs are permanent.
         latest = await self.read()
@@ -252,8 +252,14 @@ class _Write(Copies):
             return False
         ttls = [float(self.options.get(MESSAGE_TTL, 0))]
         if self.revision == 0:
-            ttls.append((await self.settings()).max_age or 0)
+            if (config := await self.settings()).mirror:  # the origin's TTL is unknown
+                return True
+            ttls.append(config.max_age or 0)
         return any(ttl and self.have_used_half_of(ttl) for ttl in ttls)
+
+    async def has_one_replica(self) -> bool:
+        config = await self.settings()
+        return config.num_replicas == 1 and not config.mirror  # its origin may have more
 
     def is_ours(self, message: api.RawStreamMsg) -> bool:
         return str((message.headers or {}).get(MESSAGE_ID)).startswith(self.id)

@@ -159,6 +159,14 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
         self.assertEqual(error.stop_reason, "dedup_window")
         await self.kv.create("a", b"", resume=doubt)
 
+    async def test_a_mirror_does_not_show_the_ttl_of_its_origin(self):
+        await self.js.add_stream(name="origin", subjects=["$KV.mirror.>"], max_age=60)
+        mirror = nats.js.api.StreamSource("origin")
+        await self.js.add_stream(name="KV_mirror", mirror=mirror, max_msgs_per_subject=1)
+        kv, late = await self.js.key_value("mirror"), derrno.Resume("id", time.time() - 40, 0)
+        error = await self.raised(InDoubt, kv.create("a", b"", resume=late))
+        self.assertEqual(error.stop_reason, "dedup_window")
+
     async def test_only_an_idempotent_request_is_resent(self):
         await self.nc.subscribe("service", cb=respond)
         core = derrno.Nats(self.nc)
