@@ -107,8 +107,13 @@ def violations(name, calls):
         if copies[f"{name}.{call.key}"] not in allowed:
             yield f"{copies[f'{name}.{call.key}']} copies: {call}"
     last = servers.ask(f"STREAM.INFO.KV_{name}")["state"]["last_seq"]
-    unclaimed = [read(name, {"seq": sequence}) for sequence in range(1, last + 1)]
-    unclaimed = [message for message in unclaimed if message.expected is not None]
+    messages = [read(name, {"seq": sequence}) for sequence in range(1, last + 1)]
+    revisions = collections.defaultdict(int)
+    for message in messages:
+        if message.expected not in (None, revisions[message.key]):
+            yield f"stored over the revision {revisions[message.key]}: {message}"
+        revisions[message.key] = message.sequence
+    unclaimed = [message for message in messages if message.expected is not None]
     writes = [call for call in calls if call.write != "recipe"]
     # Each call that is done claims its message, and then each call in doubt may claim one.
     for call in (call for outcome in (DONE, DOUBT) for call in writes if call.outcome == outcome):
