@@ -218,7 +218,7 @@ func (w *write) message() *nats.Msg {
 	message.Data = w.value
 	message.Header.Set(jetstream.MsgIDHeader, w.id)
 	if w.suffix != 0 {
-		message.Header.Set(jetstream.MsgIDHeader, fmt.Sprintf("%s-%d", w.id, w.suffix))
+		message.Header.Set(jetstream.MsgIDHeader, fmt.Sprintf("%s+%d", w.id, w.suffix))
 	}
 	if w.isDelete {
 		message.Header.Set(operationHeader, "DEL")
@@ -331,7 +331,7 @@ func (w *write) read(ctx context.Context) (jetstream.RawStreamMsg, error) {
 }
 
 func (w *write) isOurs(message jetstream.RawStreamMsg) bool {
-	return strings.HasPrefix(message.Header.Get(jetstream.MsgIDHeader), w.id)
+	return strings.HasPrefix(message.Header.Get(jetstream.MsgIDHeader)+"+", w.id+"+") // with any suffix
 }
 
 func isMarker(message jetstream.RawStreamMsg) bool {

@@ -181,7 +181,7 @@ class _Write(Copies):
         self.is_unanswered = resumed is not None
 
     def headers(self, revision: int, suffix: int) -> dict[str, str]:
-        id = f"{self.id}-{suffix}" if suffix else self.id
+        id = f"{self.id}+{suffix}" if suffix else self.id
         return {MESSAGE_ID: id, _EXPECTED_REVISION: str(revision), **self.options}
 
     async def send(self) -> int:
@@ -262,7 +262,8 @@ class _Write(Copies):
         return config.num_replicas == 1 and not config.mirror  # its origin may have more
 
     def is_ours(self, message: api.RawStreamMsg) -> bool:
-        return str((message.headers or {}).get(MESSAGE_ID)).startswith(self.id)
+        id = (message.headers or {}).get(MESSAGE_ID, "")
+        return f"{id}+".startswith(f"{self.id}+")  # with any suffix
 
     async def read(self) -> api.RawStreamMsg | None:
         """Makes the request of the bucket's own `get`, whose result lacks the headers."""

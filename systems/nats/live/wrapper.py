@@ -153,6 +153,11 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
         for _ in range(2):
             self.assertEqual(await self.kv.update("a", b"new", revision, resume=resume), 2)
 
+    async def test_a_longer_id_is_not_the_callers(self):
+        await self.kv.create("a", b"", resume=derrno.Resume("job-12", time.time(), 0))
+        call = self.kv.create("a", b"", resume=derrno.Resume("job-1", time.time(), 0))
+        await self.raised(KeyWrongLastSequenceError, call)
+
     async def test_the_ttl_of_a_key_is_a_window(self):
         doubt = derrno.Resume("id", time.time() - 40, 0)
         error = await self.raised(InDoubt, self.kv.create("a", b"", msg_ttl=60, resume=doubt))

@@ -337,7 +337,7 @@ impl Replacement<'_> {
     fn message(&self, revision: u64) -> PublishMessage {
         let id = match self.suffix {
             0 => self.id.clone(),
-            suffix => format!("{}-{suffix}", self.id),
+            suffix => format!("{}+{suffix}", self.id),
         };
         let message = PublishMessage::build().payload(self.write.value.clone());
         let message = message.expected_last_subject_sequence(revision);
@@ -409,7 +409,8 @@ impl Replacement<'_> {
 
     fn is_ours(&self, message: &StreamMessage) -> bool {
         let id = message.headers.get(NATS_MESSAGE_ID);
-        id.is_some_and(|id| id.as_str().starts_with(&self.id))
+        let suffix = id.and_then(|id| id.as_str().strip_prefix(&self.id));
+        suffix.is_some_and(|suffix| suffix.is_empty() || suffix.starts_with('+'))
     }
 
     async fn read(&self) -> Result<Option<StreamMessage>, Setback> {

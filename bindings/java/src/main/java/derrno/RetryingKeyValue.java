@@ -241,7 +241,7 @@ public final class RetryingKeyValue {
 
         private Headers headers(long expected, int idSuffix) {
             return new Headers(options)
-                    .put(MSG_ID_HDR, idSuffix == 0 ? id : id + "-" + idSuffix)
+                    .put(MSG_ID_HDR, idSuffix == 0 ? id : id + "+" + idSuffix)
                     .put(EXPECTED_LAST_SUB_SEQ_HDR, Long.toString(expected));
         }
 
@@ -347,7 +347,7 @@ public final class RetryingKeyValue {
         }
 
         private boolean isOurs(MessageInfo message) {
-            return header(message, MSG_ID_HDR).startsWith(id);
+            return (header(message, MSG_ID_HDR) + "+").startsWith(id + "+"); // with any suffix
         }
 
         /** Makes the request of the client's own get, whose result lacks the headers. */
