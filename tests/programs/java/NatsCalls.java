@@ -44,6 +44,7 @@ class NatsCalls {
         resuming();
         sharedLookup();
         buckets();
+        mirror();
         permissions();
         nc.close();
         test.rejected("CLOSED", () -> js.publish("orders.a", DATA));
@@ -200,12 +201,6 @@ class NatsCalls {
         writes(keys, "leader");
         var domain = JetStreamOptions.builder().domain("hub").build();
         writes(RetryingJetStream.of(nc, domain).keyValue("leases"), "remote");
-        var origin = Mirror.builder().sourceName("leases").build();
-        var copy = KeyValueConfiguration.builder("copy").mirror(origin).build();
-        nc.keyValueManagement().create(copy);
-        long mirrored = js.keyValue("copy").create("mirrored", DATA);
-        test.same(mirrored, nc.keyValue("leases").get("mirrored").getRevision());
-        isConflict(() -> js.keyValue("copy").update("mirrored", DATA, 1));
 
         var ttl = MessageTtl.custom("1m30s");
         var old = new Resume("old", Instant.now().minusSeconds(46), OptionalLong.of(0));
@@ -216,6 +211,18 @@ class NatsCalls {
         var stored = streams.getMessage("KV_leases", revision).getHeaders();
         test.same("3600s", stored.getFirst("Nats-TTL"));
         test.same(revision, late.create("brief", DATA, ttl));
+    }
+
+    /** A mirror may lag, and also answers the reads of its origin, so no other test uses these. */
+    private void mirror() throws Exception {
+        var buckets = nc.keyValueManagement();
+        var origin = Mirror.builder().sourceName("origin").build();
+        buckets.create(KeyValueConfiguration.builder("origin").build());
+        buckets.create(KeyValueConfiguration.builder("copy").mirror(origin).build());
+        var copy = js.keyValue("copy");
+        test.same(1L, copy.create("a", DATA));
+        isConflict(() -> copy.update("a", DATA, 0));
+        test.same(1L, streams.getStreamInfo("KV_origin").getStreamState().getLastSequence());
     }
 
     private void permissions() throws Exception {
