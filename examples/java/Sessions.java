@@ -7,6 +7,7 @@ class Sessions implements Callable<ZooKeeper> {
     private final String address;
     private final int sessionTimeoutMs;
     private ZooKeeper handle;
+    private boolean isClosed;
 
     Sessions(String address, int sessionTimeoutMs) {
         this.address = address;
@@ -15,9 +16,19 @@ class Sessions implements Callable<ZooKeeper> {
 
     @Override
     public synchronized ZooKeeper call() throws IOException {
-        if (handle == null || !handle.getState().isAlive()) {
+        if (isClosed) {
+            throw new IllegalStateException("the client is closed");
+        } else if (handle == null || !handle.getState().isAlive()) {
             handle = new ZooKeeper(address, sessionTimeoutMs, event -> {});
         }
         return handle;
+    }
+
+    /** Closing only the handle would let the deletion of a receipt open another session. */
+    synchronized void close() throws InterruptedException {
+        isClosed = true;
+        if (handle != null) {
+            handle.close();
+        }
     }
 }

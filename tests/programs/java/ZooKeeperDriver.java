@@ -19,7 +19,7 @@ class ZooKeeperDriver extends Driver {
 
     void open(String address, String name, int timeoutMs) throws Exception {
         var opened = sessions = new Sessions(address, timeoutMs);
-        client = () -> opened.call().close();
+        client = opened::close;
         root = "/" + name;
         calls = RetryingZooKeeper.of(opened, root + "-receipts");
         READ.run(() -> opened.call().exists("/", false));
@@ -105,7 +105,8 @@ class ZooKeeperDriver extends Driver {
         zk.close();
         rejected("SESSIONEXPIRED", () -> fixed.create("/closed", null, PERSISTENT));
         calls.create("/renewed", null, PERSISTENT);
-        sessions.call().close();
+        sessions.close();
+        fails(IllegalStateException.class, () -> calls.create("/reopened", null, PERSISTENT));
         inDoubt("SESSIONEXPIRED", () -> zk.setData("/p", null, -1));
     }
 }
