@@ -106,6 +106,9 @@ public final class RetryingCurator extends ZooKeeperWrites<RetryingCurator> {
      * Makes writes depend on the current term of a leader, as {@link #withLock(InterProcessMutex)}
      * does for a mutex. Call it before you read what the writes are based on.
      *
+     * <p>A term lasts as long as the latch's node. It therefore continues if the latch loses its
+     * connection and leads again in the same session, because nobody else can have led meanwhile.
+     *
      * @param latch a latch of the same client
      * @return a copy whose writes fail once this term has ended, even if the latch leads again
      * @throws KeeperException.NoNodeException if the latch does not have the leadership
