@@ -65,6 +65,10 @@ impl ZooKeeper {
     /// `receipts` is the absolute path of a directory for nothing but receipts, which clients can
     /// share. If it is missing when it is first needed, it is created with `Acls::anyone_all()`.
     ///
+    /// `connector` also opens every later session. Give it the credentials, because those added
+    /// with `Client::auth` end with their session. With `Connector::with_session`, an expired
+    /// session cannot be replaced.
+    ///
     /// # Errors
     /// Fails if `receipts` is invalid or `/`, or with the error of `Connector::connect`.
     pub async fn connect(
