@@ -9,6 +9,10 @@ on:
 permissions:
   contents: read
 
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: true
+
 jobs:
   test:
     strategy:
@@ -22,6 +26,8 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
       - name: Trust the checkout and add the linters
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -35,4 +41,6 @@ jobs:
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: make ${{ matrix.tier }}
+      - run: make "$TIER"
+        env:
+          TIER: ${{ matrix.tier }}
