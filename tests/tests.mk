@@ -11,7 +11,7 @@ VERIFY_SUITES = $(CARGO) metadata --no-deps --format-version 1 | python3 -c 'imp
 
 # The slowest tests of the `verify` suite, which only `make release-check` runs. They cover packaging, other toolchains and
 # HALs, and all 2^32 numbers of the related systems whose codes are sparse.
-RELEASE_CHECKS = commands:: features:: oldest_rust:: install::readme:: install::release:: a_debian_package \
+RELEASE_CHECKS = commands:: features:: oldest_rust:: install::readme:: install::rehearsal:: install::release:: a_debian_package \
 	firmware::esp32c3:: the_flash_drivers_of_embassy_nrf the_smallest_profile \
 	inline_lookup_agrees_with_the_library_for_every_number \
 	$(patsubst %,exhaustive::%::,coap errno esp gai littlefs mbedtls modem mosquitto mqtt sqlstate tls_alert wifi)

@@ -15,6 +15,7 @@ import (
 	_ "example.com/derrno/bindings/go/dqlite"
 	_ "example.com/derrno/bindings/go/nats"
 	_ "example.com/derrno/bindings/go/zookeeper"
+
 	"github.com/canonical/go-dqlite/protocol"
 	"github.com/nats-io/nats.go/jetstream"
 )

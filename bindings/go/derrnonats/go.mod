@@ -3,7 +3,7 @@ module example.com/derrno/bindings/go/derrnonats
 go 1.26.0
 
 require (
-	example.com/derrno/bindings/go v0.0.0
+	example.com/derrno/bindings/go v0.1.0
 	github.com/nats-io/nats.go v1.55.0
 )
 

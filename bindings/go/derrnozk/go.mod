@@ -3,7 +3,7 @@ module example.com/derrno/bindings/go/derrnozk
 go 1.23
 
 require (
-	example.com/derrno/bindings/go v0.0.0
+	example.com/derrno/bindings/go v0.1.0
 	github.com/go-zookeeper/zk v1.0.4
 )
 

@@ -1,5 +1,7 @@
-//! Moves a copy of the repository to another URL and Maven group, and builds its packages.
+//! Moves a copy of the repository to another URL, Maven group and maintainer, and builds its
+//! packages.
 
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use derrno_tests::cargo;
@@ -7,24 +9,41 @@ use derrno_tests::go::go;
 use derrno_tests::workspace::{prepared, read, root, run, scratch, stdout};
 
 const LOCATION: &str = "example.net/owner/name";
+const MAINTAINER: &str = "Ann Lee <ann@example.net>";
 const GROUP: &str = "net.example.owner";
 
-#[test]
-fn every_package_builds_after_one_command_moves_the_repository() {
-    let copy = scratch("relocation");
+/// Copies the repository to the scratch directory `name`, and moves the copy to `location`.
+pub(crate) fn relocated_copy(name: &str, location: &str) -> PathBuf {
+    let copy = scratch(name);
     let script = r#"git ls-files -z | tar -c --null -T - | tar -x -C "$0""#;
     run(Command::new("sh")
         .args(["-c", script])
         .arg(&copy)
         .current_dir(root("")));
+    run(xtask(&copy).args([
+        "relocate",
+        &format!("https://{location}"),
+        GROUP,
+        MAINTAINER,
+    ]));
+    copy
+}
+
+/// Returns a command that runs `cargo xtask` on a copy of the repository.
+pub(crate) fn xtask(copy: &Path) -> Command {
+    let mut xtask = Command::new(cargo::build().join("xtask"));
+    xtask.env("CARGO_MANIFEST_DIR", copy.join("tools/xtask"));
+    xtask
+}
+
+#[test]
+fn every_package_builds_after_one_command_moves_the_repository() {
+    let copy = relocated_copy("relocation", LOCATION);
     let in_copy = |program: &str| {
         let mut command = Command::new(program);
         command.current_dir(&copy);
         command
     };
-    run(Command::new(cargo::build().join("xtask"))
-        .args(["relocate", &format!("https://{LOCATION}"), GROUP])
-        .env("CARGO_MANIFEST_DIR", copy.join("tools/xtask")));
 
     let manifest = read("Cargo.toml");
     let old = (manifest.lines())
@@ -33,7 +52,11 @@ fn every_package_builds_after_one_command_moves_the_repository() {
                 .strip_suffix('"')
         })
         .expect("the manifest names the repository");
-    let left = in_copy("grep").args(["-rlF", old, "."]).output();
+    let control = read("ffi/pkg/debian/control");
+    let old_address = control.split(['<', '>']).nth(1).expect("an address");
+    let left = in_copy("grep")
+        .args(["-rlF", "-e", old, "-e", old_address, "."])
+        .output();
     assert_eq!(
         String::from_utf8_lossy(&left.expect("grep runs").stdout),
         ""

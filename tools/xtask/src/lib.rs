@@ -12,6 +12,7 @@ mod header;
 mod java;
 mod patterns;
 mod printers;
+pub mod release;
 pub mod repository;
 pub mod source;
 mod tables;

@@ -1,10 +1,12 @@
 //! `cargo xtask generate` updates the generated files. With `--check`, it only reports those that are
 //! stale. With `--no-snapshots`, it skips the files that need the compiled tables, which is faster.
 //!
-//! `cargo xtask relocate URL MAVEN_GROUP` sets where the packages are published.
+//! `cargo xtask relocate URL MAVEN_GROUP MAINTAINER` sets where the packages are published, and by
+//! whom. `cargo xtask release` turns the unreleased version into a release.
 
 use std::process::{Command, ExitCode};
 
+use xtask::repository;
 use xtask::source::root;
 
 fn main() -> ExitCode {
@@ -13,10 +15,14 @@ fn main() -> ExitCode {
         ["generate"] => write().and_then(|()| write_snapshots()),
         ["generate", "--no-snapshots"] => write(),
         ["generate", "--check"] => check(),
-        ["relocate", url, group] => relocate(url, group).and_then(|()| write()),
+        ["relocate", url, group, maintainer] => {
+            repository::relocated(url, group, maintainer).and_then(edit)
+        }
+        ["release"] => release(),
         _ => {
             eprintln!("usage: cargo xtask generate [--check | --no-snapshots]");
-            eprintln!("       cargo xtask relocate URL MAVEN_GROUP");
+            eprintln!("       cargo xtask relocate URL MAVEN_GROUP 'NAME <EMAIL>'");
+            eprintln!("       cargo xtask release");
             return ExitCode::from(2);
         }
     };
@@ -29,11 +35,25 @@ fn main() -> ExitCode {
     }
 }
 
-fn relocate(url: &str, group: &str) -> Result<(), String> {
-    for (path, text) in xtask::repository::relocated(url, group)? {
-        std::fs::write(root(path), text).map_err(|error| format!("{path}: {error}"))?;
+fn release() -> Result<(), String> {
+    let now = |format| {
+        let mut date = Command::new("date");
+        match date.args(["-u", format]).env("LC_ALL", "C").output() {
+            Ok(output) if output.status.success() => {
+                Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
+            }
+            _ => Err("cannot run `date`".to_owned()),
+        }
+    };
+    xtask::release::released(&now("+%F")?, &now("+%a, %d %b %Y %T %z")?).and_then(edit)
+}
+
+/// Writes hand-written files, and then updates the generated files that depend on them.
+fn edit(files: Vec<(String, String)>) -> Result<(), String> {
+    for (path, text) in files {
+        std::fs::write(root(&path), text).map_err(|error| format!("{path}: {error}"))?;
     }
-    Ok(())
+    write()
 }
 
 fn write() -> Result<(), String> {

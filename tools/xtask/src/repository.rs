@@ -2,12 +2,30 @@
 
 use crate::source::{Problems, read, root};
 
-const PLACEHOLDER_NOTE: &str = "# A placeholder; see `cargo xtask relocate` in CONTRIBUTING.md.\n";
-const POM: &str = "bindings/java/pom.xml";
+pub(crate) const PLACEHOLDER_NOTE: &str =
+    "# A placeholder; see `cargo xtask relocate` in CONTRIBUTING.md.\n";
+pub(crate) const POM: &str = "bindings/java/pom.xml";
 const JAVA_GUIDE: &str = "docs/JAVA.md";
+pub(crate) const DEBIAN_CHANGELOG: &str = "ffi/pkg/debian/changelog";
+pub(crate) const SECURITY_POLICY: &str = ".github/SECURITY.md";
+const DEBIAN_CONTROL: &str = "ffi/pkg/debian/control";
 const SCHEME: &str = "https://";
 const GO_DIRECTORY: &str = "/bindings/go";
-/// The files and directories that name the URL or the Go module.
+/// The pages that package registries show. A registry does not have the rest of the repository, so
+/// their links are absolute. They lead to the release's tag, because a published page cannot be
+/// edited when a file moves.
+pub const PAGES: [&str; 9] = [
+    "bindings/python/README.md",
+    "bindings/rust/README.md",
+    "core/README.md",
+    "core/derive/README.md",
+    "core/rt/README.md",
+    "ffi/pkg/embedded/README.md",
+    "tools/cli/README.md",
+    "tools/codes/README.md",
+    "tools/text/README.md",
+];
+/// The other files and directories that name the URL or the Go module.
 const PLACES: [&str; 7] = [
     "benches",
     "bindings/go",
@@ -34,13 +52,19 @@ pub fn url(manifest: &str, problems: &mut Problems) -> String {
     url.to_owned()
 }
 
-/// Returns the files that state the repository's URL and the Maven group, with these values. The
-/// generator then copies the URL to the other packages.
+/// Returns the files that state the repository's URL, the Maven group and the maintainer, with
+/// these values. The generator then copies the URL to the other packages.
 ///
 /// # Errors
 ///
-/// If the URL cannot be a Go module's path, or the group is not a reversed domain name.
-pub fn relocated(new_url: &str, group: &str) -> Result<Vec<(&'static str, String)>, String> {
+/// If the URL cannot be a Go module's path, the group is not a reversed domain name, or the
+/// maintainer is not `NAME <EMAIL>`.
+pub fn relocated(
+    new_url: &str,
+    group: &str,
+    maintainer: &str,
+) -> Result<Vec<(String, String)>, String> {
+    let address = email(maintainer).ok_or("write the maintainer as 'Ann Lee <ann@example.org>'")?;
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || "-_".contains(c);
     let is_label = |label: &str| !label.is_empty() && label.chars().all(is_allowed);
     if !group.contains('.') || !group.split('.').all(is_label) {
@@ -63,11 +87,30 @@ pub fn relocated(new_url: &str, group: &str) -> Result<Vec<(&'static str, String
         )
     };
     let guide = regroup(&read(JAVA_GUIDE));
-    Ok(vec![
+    let control = read(DEBIAN_CONTROL);
+    let (old_maintainer, old_address) = (control.lines())
+        .filter_map(|line| line.strip_prefix("Maintainer: "))
+        .find_map(|old| Some((old, email(old)?)))
+        .ok_or(format!("{DEBIAN_CONTROL} names no maintainer"))?;
+    let changelog = read(DEBIAN_CHANGELOG).replace(old_maintainer, maintainer);
+    let policy = read(SECURITY_POLICY).replace(old_address, address);
+    let files = [
         ("Cargo.toml", manifest),
         (POM, regroup(&pom)),
         (JAVA_GUIDE, guide),
-    ])
+        (DEBIAN_CONTROL, control.replace(old_maintainer, maintainer)),
+        (DEBIAN_CHANGELOG, changelog),
+        (SECURITY_POLICY, policy),
+    ];
+    Ok(files.map(|(path, text)| (path.to_owned(), text)).into())
+}
+
+/// Returns the address in `NAME <EMAIL>`, or `None` if the text has another form.
+fn email(person: &str) -> Option<&str> {
+    let (name, address) = person.strip_suffix('>')?.split_once(" <")?;
+    let (user, host) = address.split_once('@')?;
+    let is_part = |part: &str| !part.trim().is_empty() && !part.contains(['<', '>', '\n']);
+    ([name, user, host].into_iter().all(is_part) && !address.contains(' ')).then_some(address)
 }
 
 /// Returns the path under which `go get` finds the module.
@@ -86,12 +129,24 @@ pub fn moved_to(url: &str) -> Vec<(String, String)> {
     let old = (manifest.lines())
         .find_map(|line| line.strip_prefix("module ")?.strip_suffix(GO_DIRECTORY))
         .expect("the module path in bindings/go/go.mod ends with its directory");
-    let (mut files, mut pending) = (Vec::new(), PLACES.map(String::from).to_vec());
+    edited(&[&PLACES[..], &PAGES].concat(), |_, text| {
+        text.replace(old, url.trim_start_matches(SCHEME))
+    })
+}
+
+/// Calls `edit` with the path and contents of each file in or below `places`, and returns the paths
+/// and new contents of the files that it changes.
+pub(crate) fn edited(
+    places: &[&str],
+    edit: impl Fn(&str, &str) -> String,
+) -> Vec<(String, String)> {
+    let mut pending: Vec<_> = places.iter().map(ToString::to_string).collect();
+    let mut files = Vec::new();
     while let Some(path) = pending.pop() {
         let entries = root(&path).read_dir().into_iter().flatten().flatten();
         pending.extend(entries.map(|entry| format!("{path}/{}", entry.file_name().display())));
         let before = read(&path);
-        let after = before.replace(old, url.trim_start_matches(SCHEME));
+        let after = edit(&path, &before);
         if after != before {
             files.push((path, after));
         }

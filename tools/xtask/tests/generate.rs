@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use xtask::repository::PAGES;
 use xtask::source::root;
 
 #[test]
@@ -201,6 +202,11 @@ fn a_new_row_changes_few_lines_of_the_combined_table() {
 fn every_package_follows_the_repository_url() {
     use xtask::repository::{moved_to, relocated, url};
 
+    const URL: &str = "https://example.net/a";
+    const GROUP: &str = "net.example";
+    const MAINTAINER: &str = "Ann Lee <ann@example.net>";
+    assert!(relocated(URL, GROUP, MAINTAINER).is_ok());
+
     let files = moved_to("https://example.net/owner/name");
     for path in [
         "bindings/go/go.mod",
@@ -209,7 +215,10 @@ fn every_package_follows_the_repository_url() {
         "bindings/python/pyproject.toml",
         "bindings/rust/Cargo.toml",
         "docs/GO.md",
-    ] {
+    ]
+    .into_iter()
+    .chain(PAGES)
+    {
         let has_moved = |file: &(String, String)| file.0 == path && file.1.contains("/owner/name");
         assert!(
             files.iter().any(has_moved),
@@ -226,9 +235,79 @@ fn every_package_follows_the_repository_url() {
         let mut problems = xtask::source::Problems::default();
         url(&format!("\nrepository = {bad:?}"), &mut problems);
         assert!(problems.to_string().starts_with("Cargo.toml:2: "), "{bad}");
-        assert!(relocated(bad, "net.example").is_err(), "{bad}");
+        assert!(relocated(bad, GROUP, MAINTAINER).is_err(), "{bad}");
     }
     for bad in ["", "example", "net..example", "net.example</"] {
-        assert!(relocated("https://example.net/a", bad).is_err(), "{bad}");
+        assert!(relocated(URL, bad, MAINTAINER).is_err(), "{bad}");
+    }
+    for bad in [
+        "",
+        "Ann",
+        "ann@example.net",
+        " <a@b>",
+        "A <a>",
+        "A\nB <a@b>",
+    ] {
+        assert!(relocated(URL, GROUP, bad).is_err(), "{bad}");
+    }
+}
+
+fn read(path: &str) -> String {
+    fs::read_to_string(root(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+/// The link checker skips these links, because they are absolute.
+#[test]
+fn every_link_on_a_registry_page_leads_to_a_file_in_the_repository() {
+    let url = xtask::repository::url(&read("Cargo.toml"), &mut Default::default());
+    for page in PAGES {
+        for rest in read(page).split("](").skip(1) {
+            let link = rest.split(')').next().unwrap();
+            let tag_and_file = link.strip_prefix(&format!("{url}/blob/v"));
+            let file = tag_and_file.and_then(|rest| Some(root(rest.split_once('/')?.1)));
+            assert!(file.is_some_and(|file| file.is_file()), "{page}: {link}");
+        }
+    }
+}
+
+#[test]
+fn the_examples_on_the_registry_pages_are_from_tested_guides() {
+    let unindented = |text: &str| Vec::from_iter(text.lines().map(str::trim_start)).join("\n");
+    let guides = ["README.md", "docs/PYTHON.md", "docs/RUST.md"];
+    let guides = unindented(&guides.map(read).concat());
+    for page in PAGES {
+        for block in read(page).split("```").skip(1).step_by(2) {
+            let (language, code) = block.split_once('\n').unwrap();
+            assert!(
+                language == "sh" || guides.contains(&unindented(code)),
+                "no guide has this example from {page}:\n{code}"
+            );
+        }
+    }
+}
+
+/// The other packages have symbolic links to it.
+#[test]
+fn every_copy_of_the_license_is_current() {
+    for package in ["go", "go/derrnonats", "go/derrnozk", "java"] {
+        let copy = format!("bindings/{package}/LICENSE");
+        assert!(read(&copy) == read("LICENSE"), "copy LICENSE to {copy}");
+    }
+}
+
+#[test]
+fn no_guide_installs_from_a_checkout_after_a_release() {
+    for (path, text) in xtask::release::published_guides() {
+        for line in text.lines() {
+            let is_command = ["cargo add", "cargo install", "pip install"]
+                .iter()
+                .any(|command| line.contains(command));
+            let names_path = line.contains("--path") || line.contains("bindings/");
+            let is_marker = line.contains("released -->") || line.contains("<!-- released");
+            assert!(
+                !(is_command && names_path || is_marker),
+                "`cargo xtask release` would leave this line in {path}: {line}"
+            );
+        }
     }
 }

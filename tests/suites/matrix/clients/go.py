@@ -29,8 +29,9 @@ def build(home, *arguments, **variables):
 def build_with_modules(directory):
     home = Path(tempfile.mkdtemp(dir=directory))
     pins = (PINS / "go.mod").read_text().replace("derrno/tests", "live")
+    version = pinned(r"bindings/go (v\S+)", PACKAGE / "derrnozk/go.mod")
     for part in "", "/derrnonats", "/derrnozk":
-        pins += f'require {MODULE}{part} v0.0.0\nreplace {MODULE}{part} => "{PACKAGE}{part}"\n'
+        pins += f'require {MODULE}{part} {version}\nreplace {MODULE}{part} => "{PACKAGE}{part}"\n'
     (home / "go.mod").write_text(pins)
     (home / "go.sum").write_text((PINS / "go.sum").read_text())
     return build(home, f"-modfile={home}/go.mod", "./matrix")

@@ -3,6 +3,7 @@
 
 mod installed;
 mod readme;
+mod rehearsal;
 mod release;
 
 use std::path::Path;

@@ -55,6 +55,18 @@ impl Drop for TempDir {
     }
 }
 
+/// Returns the command that installs from this checkout, because the version that a command would
+/// take from a registry is not the one under test.
+fn from_checkout(command: &str) -> String {
+    if command.contains("$DERRNO") {
+        return command.to_owned();
+    }
+    command
+        .replace("add derrno", r#"add derrno --path "$DERRNO/core""#)
+        .replace("derrno-cli", r#"--path "$DERRNO/tools/cli""#)
+        .replace("install derrno", r#"install "$DERRNO/bindings/python""#)
+}
+
 /// Runs each command in a new project directory, and then builds and runs that project.
 #[test]
 fn each_installation_command_works_in_an_empty_directory() {
@@ -86,6 +98,7 @@ fn each_installation_command_works_in_an_empty_directory() {
             .split('`')
             .nth(1)
             .unwrap_or_else(|| panic!("no command: {row}"));
+        let command = &from_checkout(command);
         kinds.push(kind.to_owned());
         let output = match kind {
             "Rust" => {
@@ -178,6 +191,28 @@ fn each_installation_command_works_in_an_empty_directory() {
         assert_eq!(output, EXPECTED_OUTPUT, "{kind}");
     }
     assert_eq!(kinds.len(), 9, "{kinds:?}");
+}
+
+/// The build is unoptimized, and shares nothing with the repository's.
+#[test]
+fn the_python_source_distribution_installs_outside_the_repository() {
+    let temp = TempDir::new("sdist");
+    let maturin = target_path("python/bin/maturin");
+    let manifest = r#""$DERRNO/bindings/python/Cargo.toml""#;
+    let unoptimized = ["", ".package.derrno", ".package.memchr"]
+        .map(|package| format!(" --config profile.dev{package}.opt-level=0"))
+        .concat();
+    let script = format!(
+        "{} sdist -m {manifest} -o .\n\
+         unset CARGO_TARGET_DIR\n\
+         python3 -m venv venv\n\
+         MATURIN_PEP517_ARGS='--profile dev{unoptimized}' venv/bin/pip install -q --no-cache-dir derrno-*.tar.gz",
+        maturin.display()
+    );
+    temp.shell("", &script);
+    let program = "import derrno; print(derrno.from_error('zookeeper', -4).name)";
+    let output = temp.shell("", &format!("python -c \"{program}\""));
+    assert_eq!(output, "CONNECTIONLOSS\n");
 }
 
 /// Runs the commands in an example's README, which copy the example out of the repository, and

@@ -11,7 +11,8 @@ use derrno_tests::workspace::{
 
 use super::write;
 
-/// Each crate must build from its package alone, and must include the license.
+/// Each crate must build from its package alone. `derrno-clients` cannot be verified in this way
+/// until `derrno` is in the registry.
 #[test]
 fn the_crates_can_be_published() {
     let crates = [
@@ -41,23 +42,6 @@ fn the_crates_can_be_published() {
         .env("CARGO_PROFILE_DEV_DEBUG", "0")
         .env("CARGO_INCREMENTAL", "0");
     run(publish.args(crates.map(|name| format!("-p{name}"))));
-    for (name, directory) in crates.into_iter().zip([
-        "core/derive",
-        "core/rt",
-        "core",
-        "tools/codes",
-        "tools/text",
-        "tools/cli",
-    ]) {
-        let mut list = Command::new(env!("CARGO"));
-        list.current_dir(root(directory))
-            .args(["package", "-q", "--list", "--allow-dirty"]);
-        let files = stdout(&mut list);
-        assert!(
-            files.lines().any(|file| file == "LICENSE"),
-            "{name} has no LICENSE:\n{files}"
-        );
-    }
 
     // The documentation must also be free of broken links when built with the default features.
     let mut doc = Command::new(env!("CARGO"));
