@@ -49,6 +49,9 @@ const PURGE: &str = "PURGE";
 /// hidden the answer, or if an outage outlasts the timeout. An invalid key fails before anything is
 /// sent.
 ///
+/// Most other rejections, such as that of a large value, are in doubt unless you
+/// [state](JetStream::facts) `UNREPLICATED`. The ID counts toward the bucket's `max_value_size`.
+///
 /// # Cancel safety
 /// Dropping a future leaves its write in doubt, and loses the ID that could settle it.
 #[derive(Clone, Debug)]

@@ -56,7 +56,8 @@ impl JetStream {
     /// States facts that hold for this deployment. A false one can duplicate a write.
     ///
     /// Most rejections of a publish are in doubt, because a former leader can reject a message that
-    /// its successor stores. [`Facts::UNREPLICATED`] rules that out. Buckets need no facts.
+    /// its successor stores. [`Facts::UNREPLICATED`] rules that out. A conflict in a bucket needs
+    /// no fact.
     #[must_use]
     pub fn facts(mut self, facts: Facts) -> Self {
         self.settings.facts |= facts;

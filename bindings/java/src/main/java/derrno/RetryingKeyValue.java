@@ -36,6 +36,9 @@ import java.util.regex.Pattern;
  * call resends its write, and then reads the key. It ends in doubt if a later write has hidden the
  * answer, or if an outage outlasts the timeout.
  *
+ * <p>Most other rejections, such as that of a large value, are in doubt unless you state {@link
+ * Fact#UNREPLICATED}. The ID counts toward the bucket's maximum value size.
+ *
  * <p>A key that is removed without a marker during or just before a call, as by a purge of the
  * stream, looks as if it had never been created.
  */
