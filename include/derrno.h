@@ -37,7 +37,7 @@
 // This header and the systems' headers are stable: their numbers, types and functions never change.
 // A minor release may correct a verdict, and CHANGELOG.md lists such changes. Names that end in `_`
 // are internal. The retry loop, the ready-made calls and the logger may change in a minor release
-// before 1.0; a program that uses them either keeps working with a newer library or fails to link.
+// before 1.0, but a compiled program keeps working with every newer library of the same soname.
 // vendor: end
 #ifndef DERRNO_H
 #define DERRNO_H
@@ -49,8 +49,8 @@
 #define DERRNO_VERSION "0.1.0"
 
 // vendor: if library
-// Internal: the symbol of a function that only derrno's own headers call. The number increases when
-// any of them changes, so that a program that was built with other headers fails to link.
+// Internal: the symbol of a function that only derrno's own headers call. If any of them changes,
+// the soname changes, and so does this number, which keeps mismatched objects from linking.
 #define DERRNO_INTERNAL_(name) name##_internal1
 // vendor: end
 

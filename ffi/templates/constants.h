@@ -1,8 +1,8 @@
 #define DERRNO_VERSION "@VERSION@"
 
 // vendor: if library
-// Internal: the symbol of a function that only derrno's own headers call. The number increases when
-// any of them changes, so that a program that was built with other headers fails to link.
+// Internal: the symbol of a function that only derrno's own headers call. If any of them changes,
+// the soname changes, and so does this number, which keeps mismatched objects from linking.
 #define DERRNO_INTERNAL_(name) name##_internal1
 // vendor: end
 

@@ -37,7 +37,7 @@
 // This header and the systems' headers are stable: their numbers, types and functions never change.
 // A minor release may correct a verdict, and CHANGELOG.md lists such changes. Names that end in `_`
 // are internal. The retry loop, the ready-made calls and the logger may change in a minor release
-// before 1.0; a program that uses them either keeps working with a newer library or fails to link.
+// before 1.0, but a compiled program keeps working with every newer library of the same soname.
 // vendor: end
 #ifndef DERRNO_H
 #define DERRNO_H

@@ -4,8 +4,9 @@
 //! they take or return. abi-internal.txt lists the functions that only derrno's headers call.
 //!
 //! Clang reads the headers, and a C program prints the layouts and values for x86-64. Additions are
-//! recorded with `DERRNO_GENERATE=write`. Any other change is rejected unless the number in the
-//! snapshot's first line increases, which keeps existing binaries from linking.
+//! recorded with `DERRNO_GENERATE=write`. Any other change to the stable ABI is rejected. One to the
+//! internal ABI needs a new soname, because the dynamic linker binds functions lazily: a program
+//! whose symbol is gone would start, and then die in its first retry loop.
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -195,7 +196,8 @@ fn number(line: &str, word: &str) -> usize {
     number.and_then(|number| number.parse().ok()).unwrap_or(0)
 }
 
-/// Returns the changes that would break an existing binary, unless the ABI version has increased.
+/// Returns the changes that would break an existing binary, unless the number in the first line
+/// has increased.
 ///
 /// An extensible struct may get larger and may gain fields after its previous end, or in place of
 /// its final `reserved` bytes.
@@ -250,14 +252,18 @@ fn breaking_changes(snapshot: &[&str], current: &[String]) -> Vec<String> {
 #[test]
 fn the_abi_only_grows() {
     let [stable, internal] = snapshot_lines();
-    let version: u32 = stable[0]["abi ".len()..].parse().expect("a number");
+    assert_eq!(stable[0], "abi 1", "the stable ABI has no other version");
     let mut readelf = Command::new("readelf");
     let dynamic = stdout(readelf.arg("-d").arg(library().join("libderrno.so")));
     assert!(
-        dynamic.contains(&format!("[libderrno.so.{}]", version - 1)),
-        "the soname must change together with DERRNO_ABI_VERSION"
+        dynamic.contains(&format!(
+            "[libderrno.so.{}]",
+            headers::internal_revision() - 1
+        )),
+        "the soname must change together with the number in DERRNO_INTERNAL_()"
     );
-    let new_revision = "increase the number in DERRNO_INTERNAL_() and in ffi/src/lib.rs";
+    let new_revision = "keep the old function and add one with a new name, or increase the soname \
+                        and the number in DERRNO_INTERNAL_() and in ffi/src/lib.rs";
     check(STABLE, &stable, "this is stable, so revert the change");
     check(INTERNAL, &internal, new_revision);
 }
