@@ -69,6 +69,7 @@ enum Subject {
 ///
 /// A log line does not prove that the request was sent once. A rejection that an earlier copy can
 /// cause, such as a conflict, is therefore in doubt, unless the code's facts rule that copy out.
+/// Nothing resends a local call, such as one to a file system.
 ///
 /// ```
 /// use derrno::{Doubt, Facts, Status, codes::zookeeper};
@@ -85,7 +86,8 @@ pub fn logged_verdict(code: Status) -> Verdict {
         .iter()
         .any(|fact| code.facts().contains(*fact));
     let follows_no_write = |row| details(&row).outside_requests || details(&row).only_reads;
-    if may_be_caused && !is_ruled_out && !code.row().is_some_and(follows_no_write) {
+    let is_local = || crate::domain(code.table_domain().name()).is_some_and(|it| it.is_local);
+    if may_be_caused && !is_ruled_out && !code.row().is_some_and(follows_no_write) && !is_local() {
         verdict.given(Facts::RESENT)
     } else {
         verdict

@@ -32,6 +32,8 @@ pub struct Domain {
     pub text_identifies_code: bool,
     /// Whether a code's context is the HTTP-like status that accompanies the code.
     pub status_is_context: bool,
+    /// Whether the codes are results of local calls, which no client resends.
+    pub is_local: bool,
     /// The verdicts for numbers that have no row. The first rule that applies wins; the default is
     /// `unknown`.
     pub unlisted: &'static [Unlisted],
@@ -60,7 +62,8 @@ impl Domain {
             classes: "",
             contexts: &[],
             text_identifies_code: false,
-            status_is_context: false,
+            status_is_context: derrno::internal::has_http_contexts(derrno::Domain::new(number)),
+            is_local: false,
             unlisted: &[],
             span: RangeInclusive::new(1, 0),
             primary_mask: -1,

@@ -37,6 +37,19 @@ fn texts(row: &Row) -> impl Iterator<Item = &'static str> + use<> {
     all.filter(|text| !text.is_empty() && !text.contains('{'))
 }
 
+#[test]
+fn only_a_system_that_resends_requests_has_earlier_copies() {
+    for (code, is_resent) in [
+        ("zookeeper:NONODE", true),
+        ("esp:ESP_ERR_NOT_FOUND", false),
+        ("esp:ESP_ERR_NVS_NOT_FOUND", false),
+        ("littlefs:LFS_ERR_EXIST", false),
+    ] {
+        let verdict = derrno_codes::logged_verdict(code.parse().unwrap());
+        assert_eq!(verdict.doubt() == Doubt::EARLIER_COPY, is_resent, "{code}");
+    }
+}
+
 /// Every code in derrno's own format, with the verdict that it gets in a log.
 static CODES: LazyLock<Vec<(String, Verdict)>> = LazyLock::new(|| {
     let facts = [Facts::NONE, Facts::NOT_SENT];

@@ -229,6 +229,7 @@ fn host_domains(domains: &[Definition]) -> String {
             source,
             classes,
             status_is_context,
+            is_local,
             text_identifies_code,
             span,
             primary_mask,
@@ -256,7 +257,7 @@ fn host_domains(domains: &[Definition]) -> String {
         format!(
             "    Domain {{ number: {number}, name: {name:?}, system: {system:?}, space: Space::{space:?}, \
              summary: {summary:?}, source: {source:?}, classes: {classes:?}, status_is_context: {status_is_context}, \
-             text_identifies_code: {text_identifies_code}, \
+             is_local: {is_local}, text_identifies_code: {text_identifies_code}, \
              span: {span:?}, primary_mask: {primary_mask}, contexts: &[{contexts}], unlisted: &[{unlisted}], \
              ranges: &[{ranges}] }},\n"
         )

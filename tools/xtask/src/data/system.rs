@@ -31,7 +31,7 @@ struct Settings {
     origin: Option<String>,
     classes: Option<String>,
     #[serde(default)]
-    status_is_context: bool,
+    local: bool,
     #[serde(default)]
     text_identifies_code: bool,
     #[serde(default)]
@@ -270,7 +270,7 @@ fn configure(
         classes: settings.classes.unwrap_or_default().leak(),
         contexts: contexts.leak(),
         text_identifies_code: settings.text_identifies_code || space == Space::Names,
-        status_is_context: settings.status_is_context,
+        is_local: settings.local,
         span: settings
             .span
             .map_or(old.span.clone(), |[low, high]| low..=high),
