@@ -672,7 +672,7 @@ var natsClientTable = &table.Domain{
 		{Native: 42, Context: 0, Verdict: 0x1960d, Name: "BadBucketError", Message: "the stream exists but is not a bucket; use another name"},
 		{Native: 43, Context: 0, Verdict: 0x1a801, Name: "KeyValueError", Message: "a key-value operation failed; check the exception's subclass, and verify any write before retrying"},
 		{Native: 44, Context: 0, Verdict: 0x1560b, Name: "KeyDeletedError", Message: "the key's latest entry is a delete marker; treat the key as absent"},
-		{Native: 45, Context: 0, Verdict: 0x1560b, Name: "KeyNotFoundError", Message: "the key does not exist or was deleted; create it or use a default"},
+		{Native: 45, Context: 0, Verdict: 0x1560b, Name: "KeyNotFoundError", Message: "the key does not exist or was deleted, or the replica that responded is behind; read it again if it was just written, and otherwise create it or use a default"},
 		{Native: 46, Context: 0, Verdict: 0x403650f, Name: "KeyWrongLastSequenceError", Message: "the key is not at the expected revision; reread the key, and retry unless your value is already there"},
 		{Native: 47, Context: 0, Verdict: 0x1560b, Name: "NoKeysError", Message: "the bucket has no matching keys; treat the result as empty"},
 		{Native: 48, Context: 0, Verdict: 0x19602, Name: "KeyHistoryTooLargeError", Message: "the bucket's `history` is greater than 64; set it to 64 or less"},

@@ -101,7 +101,7 @@ pub const BAD_BUCKET_ERROR: Code = Code::new(DOMAIN, 42);
 pub const KEY_VALUE_ERROR: Code = Code::new(DOMAIN, 43);
 /// `KeyDeletedError`: the key's latest entry is a delete marker; treat the key as absent.
 pub const KEY_DELETED_ERROR: Code = Code::new(DOMAIN, 44);
-/// `KeyNotFoundError`: the key does not exist or was deleted; create it or use a default.
+/// `KeyNotFoundError`: the key does not exist or was deleted, or the replica that responded is behind; read it again if it was just written, and otherwise create it or use a default.
 pub const KEY_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 45);
 /// `KeyWrongLastSequenceError`: the key is not at the expected revision; reread the key, and retry unless your value is already there.
 pub const KEY_WRONG_LAST_SEQUENCE_ERROR: Code = Code::new(DOMAIN, 46);
@@ -829,7 +829,7 @@ the bucket does not exist; create it or check the name\0\
 the stream exists but is not a bucket; use another name\0\
 a key-value operation failed; check the exception's subclass, and verify any write before retrying\0\
 the key's latest entry is a delete marker; treat the key as absent\0\
-the key does not exist or was deleted; create it or use a default\0\
+the key does not exist or was deleted, or the replica that responded is behind; read it again if it was just written, and otherwise create it or use a default\0\
 the key is not at the expected revision; reread the key, and retry unless your value is already there\0\
 the bucket has no matching keys; treat the result as empty\0\
 the bucket's `history` is greater than 64; set it to 64 or less\0\
@@ -889,10 +889,10 @@ a bucket with this name has a different configuration; open or update that bucke
 static MESSAGES_AT: [u32; 101] = [
     0, 116, 217, 323, 425, 517, 630, 719, 812, 856, 968, 1009, 1064, 1140, 1213, 1338, 1389, 1511, 1626, 1706, 1803,
     1891, 1995, 2069, 2134, 2204, 2322, 2449, 2533, 2606, 2707, 2765, 2931, 3058, 3183, 3282, 3399, 3504, 3606, 3691,
-    3785, 3840, 3896, 3995, 4062, 4128, 4230, 4289, 4353, 4422, 4500, 4545, 4620, 4671, 4750, 4807, 4861, 4925, 5014,
-    5102, 5159, 5247, 5330, 5432, 5525, 5612, 5697, 5772, 5874, 5940, 6018, 6136, 6209, 6284, 6356, 6441, 6526, 6603,
-    6687, 6760, 6871, 6999, 7079, 7158, 7241, 7312, 7414, 7479, 7590, 7687, 7748, 7820, 7889, 7927, 8005, 8084, 8147,
-    8265, 8377, 8483, 8534,
+    3785, 3840, 3896, 3995, 4062, 4221, 4323, 4382, 4446, 4515, 4593, 4638, 4713, 4764, 4843, 4900, 4954, 5018, 5107,
+    5195, 5252, 5340, 5423, 5525, 5618, 5705, 5790, 5865, 5967, 6033, 6111, 6229, 6302, 6377, 6449, 6534, 6619, 6696,
+    6780, 6853, 6964, 7092, 7172, 7251, 7334, 7405, 7507, 7572, 7683, 7780, 7841, 7913, 7982, 8020, 8098, 8177, 8240,
+    8358, 8470, 8576, 8627,
 ];
 static NAME_SLOTS: [Slot; 184] = [
     Slot::new(648, 25, 35), Slot::new(3694, 34, 53), Slot::new(1428, 15, 74), Slot::new(2840, 29, 27),

@@ -1033,7 +1033,7 @@ final class Tables {
         t.row(42, 0, 0x1960d, "BadBucketError", "the stream exists but is not a bucket; use another name");
         t.row(43, 0, 0x1a801, "KeyValueError", "a key-value operation failed; check the exception's subclass, and verify any write before retrying");
         t.row(44, 0, 0x1560b, "KeyDeletedError", "the key's latest entry is a delete marker; treat the key as absent");
-        t.row(45, 0, 0x1560b, "KeyNotFoundError", "the key does not exist or was deleted; create it or use a default");
+        t.row(45, 0, 0x1560b, "KeyNotFoundError", "the key does not exist or was deleted, or the replica that responded is behind; read it again if it was just written, and otherwise create it or use a default");
         t.row(46, 0, 0x403650f, "KeyWrongLastSequenceError", "the key is not at the expected revision; reread the key, and retry unless your value is already there");
         t.row(47, 0, 0x1560b, "NoKeysError", "the bucket has no matching keys; treat the result as empty");
         t.row(48, 0, 0x19602, "KeyHistoryTooLargeError", "the bucket's `history` is greater than 64; set it to 64 or less");
