@@ -61,7 +61,9 @@
 #define DERRNO_DOMAIN_ERRNO_ 17
 #define DERRNO_NO_RESPONSE_ 1100
 
-// A context is one byte, so an HTTP error status is stored with an offset.
+// JetStream and Fauna store an HTTP error status as the context, with an offset so that it fits in
+// one byte. Their other contexts end at 55. In any other domain, a context is stored unchanged.
+#define DERRNO_HAS_HTTP_CONTEXTS_(domain) ((domain) == 6 || (domain) == 10)
 #define DERRNO_HTTP_STATUS_OFFSET 344
 #define DERRNO_FIRST_HTTP_STATUS_ 400
 
@@ -247,8 +249,8 @@ struct derrno_status {
     // The table that describes the status. This is not always the domain of its code, which
     // derrno_domain() returns.
     uint8_t table_domain;
-    // Set by the adapters, or by derrno_with_context(). 0 means no context, and an HTTP status is
-    // stored minus DERRNO_HTTP_STATUS_OFFSET.
+    // Set by the adapters, or by derrno_with_context(). 0 means no context. JetStream and Fauna
+    // store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET.
     uint8_t context;
     // Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
     uint16_t facts;
@@ -502,12 +504,15 @@ static inline struct derrno_status derrno_with_context(struct derrno_status stat
     return status;
 }
 
-// Returns the context of a domain whose number follows the `@` in a formatted status, which may be
-// an HTTP status from 400 to 599. A number that no context can have results in no context. Programs
-// rarely need this: adapters set the context, and each system's header names its contexts.
+// Returns the context of a domain whose number follows the `@` in a formatted status. That is a
+// number from 1 to 255 or, for JetStream and Fauna, one from 1 to 55 or an HTTP status from 400 to
+// 599. Any other number results in no context. Programs rarely need this: adapters set the context,
+// and each system's header names its contexts.
 static inline struct derrno_context derrno_context_of(uint8_t domain, int32_t number) {
     struct derrno_context context = {domain, 0};
-    if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
+    if (!DERRNO_HAS_HTTP_CONTEXTS_(domain)) {
+        if (number > 0 && number <= 0xff) context.number = DERRNO_CAST(uint8_t, number);
+    } else if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
         context.number = DERRNO_CAST(uint8_t, number - DERRNO_HTTP_STATUS_OFFSET);
     } else if (number > 0 && number < DERRNO_FIRST_HTTP_STATUS_ - DERRNO_HTTP_STATUS_OFFSET) {
         context.number = DERRNO_CAST(uint8_t, number);

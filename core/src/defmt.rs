@@ -147,7 +147,7 @@ fn write_numbers(code: Status) {
 #[inline(never)]
 fn write_with_details(status: Status) {
     let (row, facts) = (row_variant(status), status.facts());
-    let has_context = status.context_number() != 0;
+    let has_context = status.context_byte() != 0;
     // Each variant takes a nested status, so the outermost is written first.
     let nest = |variant: u16| {
         export::u16(&variant);

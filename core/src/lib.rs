@@ -265,7 +265,7 @@ pub mod internal {
     pub use crate::http_fallback::http_fallback;
     pub use crate::lookup::classify;
     pub use crate::projection::{Errno, Grpc};
-    pub use crate::status::context_byte;
+    pub use crate::status::{context_byte, has_http_contexts};
     pub use crate::table::{declare, parts as table};
 
     pub mod fields {

@@ -13,7 +13,8 @@ pub enum ParseError {
     UnknownName,
     /// The number does not fit in 32 bits.
     NumberTooLarge,
-    /// The text after the `@` is not a number from 0 to 55 or from 400 to 599.
+    /// The text after the `@` is not a number that a context of the domain can have. That is a
+    /// number up to 255 or, for Fauna and JetStream, one up to 55 or from 400 to 599.
     BadContext,
     /// The name that follows the number does not match the number.
     WrongName,
@@ -30,9 +31,7 @@ impl core::fmt::Display for ParseError {
             }
             ParseError::UnknownName => "neither a number nor a known name",
             ParseError::NumberTooLarge => "the number does not fit in 32 bits",
-            ParseError::BadContext => {
-                "the context after `@` is not a number from 0 to 55 or from 400 to 599"
-            }
+            ParseError::BadContext => "the text after `@` is not a context number of this domain",
             ParseError::WrongName => "the name after the number belongs to another number",
             ParseError::NotJustCode => "the text has a context or facts; parse it as a `Status`",
         })

@@ -171,30 +171,32 @@ impl Status {
         self.domain
     }
 
-    /// Replaces the context. A number that no context can have removes it.
+    /// Replaces the context. A number that no context of the domain can have removes it.
     #[must_use]
     pub const fn with_context_number(self, number: u16) -> Status {
-        let context = context_byte(number);
+        let context = context_byte(self.domain, number);
         Status { context, ..self }
     }
 
     /// Sets the context to an HTTP status from 400 to 599, and removes it for any other number.
     #[must_use]
     pub const fn with_http_status(self, http_status: u16) -> Status {
-        let context = match http_status {
-            400..=599 => (http_status - HTTP_STATUS_OFFSET) as u8,
+        self.with_context_number(match http_status {
+            400..=599 => http_status,
             _ => 0,
-        };
-        Status { context, ..self }
+        })
     }
 
     /// Returns the number of the context, or 0 if there is none.
     #[must_use]
     pub const fn context_number(self) -> u16 {
-        match self.context as u16 {
-            number @ 0..=LAST_NUMBERED_CONTEXT => number,
-            byte => byte + HTTP_STATUS_OFFSET,
-        }
+        context_number(self.domain, self.context)
+    }
+
+    /// Returns the context as it is stored, which is how the tables are indexed.
+    #[inline]
+    pub(crate) const fn context_byte(self) -> u8 {
+        self.context
     }
 
     #[must_use]
@@ -203,18 +205,42 @@ impl Status {
     }
 }
 
-// A context is stored in one byte, which has room for 55 contexts and the 200 HTTP error statuses.
-pub(crate) const LAST_NUMBERED_CONTEXT: u16 = 55;
-const HTTP_STATUS_OFFSET: u16 = 400 - (LAST_NUMBERED_CONTEXT + 1);
+/// A context is stored in one byte. In a domain that [has HTTP statuses](has_http_contexts), the 200
+/// bytes from this one stand for the statuses from 400 to 599.
+pub(crate) const FIRST_HTTP_BYTE: u8 = 56;
+const HTTP_STATUS_OFFSET: u16 = 400 - FIRST_HTTP_BYTE as u16;
 
-/// Returns the byte that stores a context. It is 0 unless the number is from 1 to 55, or is an HTTP
-/// status from 400 to 599.
+/// Returns whether the HTTP status that accompanies a domain's code is stored as its context.
+///
+/// The answer for an existing domain is part of the log format and of the C ABI.
+#[inline]
 #[must_use]
-pub const fn context_byte(number: u16) -> u8 {
-    match number {
-        0..=LAST_NUMBERED_CONTEXT => number as u8,
-        400..=599 => (number - HTTP_STATUS_OFFSET) as u8,
+pub const fn has_http_contexts(domain: Domain) -> bool {
+    matches!(domain, Domain::JETSTREAM | Domain::FAUNA)
+}
+
+/// Returns the byte that stores a context, or 0 if the domain cannot have that context.
+///
+/// The numbers are from 1 to 255. A domain that has HTTP statuses has those from 400 to 599, and
+/// other contexts from 1 to 55.
+#[inline]
+#[must_use]
+pub const fn context_byte(domain: Domain, number: u16) -> u8 {
+    match (has_http_contexts(domain), number) {
+        (false, 0..=255) => number as u8,
+        (true, 400..=599) => (number - HTTP_STATUS_OFFSET) as u8,
+        (true, _) if number < FIRST_HTTP_BYTE as u16 => number as u8,
         _ => 0,
+    }
+}
+
+/// The inverse of [`context_byte`].
+#[inline]
+pub(crate) const fn context_number(domain: Domain, byte: u8) -> u16 {
+    if byte >= FIRST_HTTP_BYTE && has_http_contexts(domain) {
+        byte as u16 + HTTP_STATUS_OFFSET
+    } else {
+        byte as u16
     }
 }
 
@@ -270,15 +296,20 @@ mod tests {
 
     #[test]
     fn a_context_is_kept_exactly_or_not_at_all() {
-        for number in 0..=u16::MAX {
-            let status = STATUS.with_facts(Facts::RESENT).with_context_number(number);
-            let fits = matches!(number, 1..=55 | 400..=599);
-            assert_eq!(
-                status.context().map(Context::number),
-                fits.then_some(number)
-            );
-            assert_eq!(status.facts(), Facts::RESENT);
-            assert!(status.is(STATUS.code()));
+        for domain in (0..=u8::MAX).map(Domain::new) {
+            let bare = Status::new(domain, 7).with_facts(Facts::RESENT);
+            for number in (0..1000).chain([u16::MAX]) {
+                let status = bare.with_context_number(number);
+                let fits = match domain {
+                    Domain::FAUNA | Domain::JETSTREAM => matches!(number, 1..=55 | 400..=599),
+                    _ => matches!(number, 1..=255),
+                };
+                assert_eq!(
+                    status.context().map(Context::number),
+                    fits.then_some(number)
+                );
+                assert_eq!(status.with_context_number(0), bare);
+            }
         }
     }
 

@@ -40,8 +40,8 @@ pub struct derrno_status {
     /// The table that describes the status. This is not always the domain of its code, which
     /// derrno_domain() returns.
     pub table_domain: u8,
-    /// Set by the adapters, or by derrno_with_context(). 0 means no context, and an HTTP status is
-    /// stored minus DERRNO_HTTP_STATUS_OFFSET.
+    /// Set by the adapters, or by derrno_with_context(). 0 means no context. JetStream and Fauna
+    /// store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET.
     pub context: u8,
     /// Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
     pub facts: u16,

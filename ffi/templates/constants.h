@@ -13,7 +13,9 @@
 #define DERRNO_DOMAIN_ERRNO_ @DOMAIN@
 #define DERRNO_NO_RESPONSE_ @NO_RESPONSE@
 
-// A context is one byte, so an HTTP error status is stored with an offset.
+// JetStream and Fauna store an HTTP error status as the context, with an offset so that it fits in
+// one byte. Their other contexts end at 55. In any other domain, a context is stored unchanged.
+#define DERRNO_HAS_HTTP_CONTEXTS_(domain) (@IS_HTTP_DOMAIN@)
 #define DERRNO_HTTP_STATUS_OFFSET @OFFSET@
 #define DERRNO_FIRST_HTTP_STATUS_ @FIRST_STATUS@
 

@@ -66,12 +66,15 @@ static inline struct derrno_status derrno_with_context(struct derrno_status stat
     return status;
 }
 
-// Returns the context of a domain whose number follows the `@` in a formatted status, which may be
-// an HTTP status from 400 to 599. A number that no context can have results in no context. Programs
-// rarely need this: adapters set the context, and each system's header names its contexts.
+// Returns the context of a domain whose number follows the `@` in a formatted status. That is a
+// number from 1 to 255 or, for JetStream and Fauna, one from 1 to 55 or an HTTP status from 400 to
+// 599. Any other number results in no context. Programs rarely need this: adapters set the context,
+// and each system's header names its contexts.
 static inline struct derrno_context derrno_context_of(uint8_t domain, int32_t number) {
     struct derrno_context context = {domain, 0};
-    if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
+    if (!DERRNO_HAS_HTTP_CONTEXTS_(domain)) {
+        if (number > 0 && number <= 0xff) context.number = DERRNO_CAST(uint8_t, number);
+    } else if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
         context.number = DERRNO_CAST(uint8_t, number - DERRNO_HTTP_STATUS_OFFSET);
     } else if (number > 0 && number < DERRNO_FIRST_HTTP_STATUS_ - DERRNO_HTTP_STATUS_OFFSET) {
         context.number = DERRNO_CAST(uint8_t, number);

@@ -10,7 +10,6 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno::internal::context_byte;
 use derrno::{Advice, Domain, Doubt, Effect, Facts, Kind, Lost, Operation, Status, Verdict};
 use derrno_codes::Definition;
 
@@ -232,7 +231,7 @@ impl Suite {
         let listed = natives(domain);
         let mut contexts: BTreeSet<u16> = domain.rows.iter().map(|row| row.context).collect();
         contexts.extend(domain.contexts.iter().map(|context| context.number));
-        contexts.extend([0, 55, 404, 599]);
+        contexts.extend([0, 55, 56, 255, 404, 599]);
         for native in listed
             .iter()
             .copied()
@@ -242,7 +241,7 @@ impl Suite {
                 .iter()
                 .for_each(|context| self.lookup(code(native).with_context_number(*context)));
         }
-        for context in (0..600).filter(|context| context_byte(*context) != 0) {
+        for context in (0..600).filter(|context| domain.context_byte(*context) != 0) {
             self.lookup(code(i32::MAX).with_context_number(context));
         }
 

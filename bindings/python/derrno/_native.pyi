@@ -92,8 +92,9 @@ class Status:
     def with_context(self, context: str | int) -> Status:
         """Returns a copy of the status in another context, with the same facts.
 
-        `context` is the name of one of the domain's contexts, an HTTP status, or the `context` of
-        another code. Raises ValueError for any other value.
+        `context` is the name of one of the domain's contexts, the `context` of another status of
+        the domain, or an HTTP status for Fauna and JetStream. Raises ValueError for a context that
+        the domain cannot have.
         """
     def _with(self, facts: int) -> Status: ...
     @property

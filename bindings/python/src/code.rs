@@ -119,9 +119,7 @@ impl ContextArg {
         if changed.context_number() == number {
             Ok(changed)
         } else {
-            value_error(format!(
-                "{number} is neither a context nor an HTTP status from 400 to 599"
-            ))
+            value_error(format!("{domain} cannot have the context {number}"))
         }
     }
 }
@@ -203,8 +201,9 @@ impl PyStatus {
 
     /// Returns a copy of the status in another context, with the same facts.
     ///
-    /// `context` is the name of one of the domain's contexts, an HTTP status, or the `context` of
-    /// another code. Raises ValueError for any other value.
+    /// `context` is the name of one of the domain's contexts, the `context` of another status of
+    /// the domain, or an HTTP status for Fauna and JetStream. Raises ValueError for a context that
+    /// the domain cannot have.
     fn with_context(&self, context: ContextArg) -> PyResult<PyStatus> {
         Ok(PyStatus {
             status: context.apply(self.status)?,

@@ -196,20 +196,19 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
     if context == 0 { None } else { Some(http_fallback(context)) }
 }
-static VARIANT_SLOTS: [Variant; 7] = [
-    Variant::new(52, 440, 0x3661d), Variant::new(14, 403, 0x39709), Variant::new(17, 540, 0x5a825),
-    Variant::new(52, 503, 0x3621d), Variant::new(14, 410, 0x39707), Variant::new(0, 0, 0),
-    Variant::new(17, 500, 0x3a825),
+static VARIANT_SLOTS: [Variant; 6] = [
+    Variant::new(14, 59, 0x39709), Variant::new(17, 156, 0x3a825), Variant::new(17, 196, 0x5a825),
+    Variant::new(52, 159, 0x3621d), Variant::new(14, 66, 0x39707), Variant::new(52, 96, 0x3661d),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 8] = [
-    0, 0, 0, 0, 3, 3, 0, 65535,
+    65532, 3, 0, 65534, 0, 0, 0, 65533,
 ];
-static VARIANT_ROWS: [u16; 7] = [
-    56, 14, 20, 57, 15, 65535, 19,
+static VARIANT_ROWS: [u16; 6] = [
+    14, 19, 20, 57, 15, 56,
 ];
 pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
 static EDGES: [Edge; 95] = [
     Edge::new(112, 17, 20, 65535, 11), Edge::new(111, 1, 66, 65535, 0), Edge::new(117, 33, 35, 24, 255),

@@ -26,7 +26,7 @@ const MESSAGE: i32 = -1;
 /// The number of bytes of a message that one record holds.
 pub(super) const PIECE: usize = 4 * super::MAX_ARGS;
 
-/// The pieces are numbered by their context, which ends at 55.
+/// The log format allows this many pieces, which are numbered by their context.
 pub(super) const MAX_PIECES: usize = 55;
 
 /// Returns the status of a piece of a message. Because it has a context, its arguments do not keep

@@ -8,7 +8,7 @@
 //! and firmware uses it to link only those domains' tables.
 
 use crate::domain::{Domain, domains};
-use crate::status::Status;
+use crate::status::{Status, context_number};
 use crate::table::parts::Variants;
 use crate::verdict::Verdict;
 
@@ -28,7 +28,7 @@ pub(super) fn builtin_verdict(status: Status) -> Verdict {
 fn in_two_steps(status: Status) -> Verdict {
     let (by_number, by_context) = functions_for(status.table_domain());
     let base = by_number(status.native());
-    match status.details() as u8 {
+    match status.context_byte() {
         0 => base,
         _ => by_context(status, base),
     }
@@ -37,19 +37,20 @@ fn in_two_steps(status: Status) -> Verdict {
 #[cfg(any(test, target_pointer_width = "64"))]
 #[inline(always)]
 fn in_any_domain(status: Status) -> Verdict {
-    use crate::status::LAST_NUMBERED_CONTEXT;
+    use crate::status::FIRST_HTTP_BYTE;
     let (domain, native) = (status.table_domain(), status.native());
-    let byte = status.details() as u8;
-    // Adapters attach an HTTP status to every error, but few numbers have a variant for one.
-    let is_http = u16::from(byte) > LAST_NUMBERED_CONTEXT;
-    if byte != 0 && (!is_http || http_numbers(domain) & Variants::bit(native) != 0) {
+    let byte = status.context_byte();
+    // Adapters attach an HTTP status to every error, but few numbers have a variant for one. The
+    // filter is also correct for a domain in which these bytes are ordinary contexts.
+    let may_be_http = byte >= FIRST_HTTP_BYTE;
+    if byte != 0 && (!may_be_http || http_numbers(domain) & Variants::bit(native) != 0) {
         if let Some(verdict) = variants(domain).verdict(status) {
             return verdict;
         }
     }
     let base = super::classify(domain, native);
     if byte != 0 && base.is_unlisted() {
-        unlisted_in(domain, status.context_number()).unwrap_or(base)
+        unlisted_in(domain, byte).unwrap_or(base)
     } else {
         base
     }
@@ -76,9 +77,9 @@ macro_rules! contexts {
 
         /// Returns the verdict for a domain's unlisted numbers, if the context defines one.
         #[inline(always)]
-        fn unlisted_in(domain: Domain, context: u16) -> Option<Verdict> {
-            match (domain.number(), context) {
-                $(#[cfg(feature = $feature)] ($number, _) => crate::generated::$module::unlisted_in(context),)*
+        fn unlisted_in(domain: Domain, byte: u8) -> Option<Verdict> {
+            match (domain.number(), context_number(domain, byte)) {
+                $(#[cfg(feature = $feature)] ($number, context) => crate::generated::$module::unlisted_in(context),)*
                 _ => None,
             }
         }
@@ -113,7 +114,7 @@ fn by_context<const DOMAIN: u8>(status: Status, base: Verdict) -> Verdict {
     };
     match variant {
         Some(verdict) => verdict,
-        None if base.is_unlisted() => unlisted_in(domain, status.context_number()).unwrap_or(base),
+        None if base.is_unlisted() => unlisted_in(domain, status.context_byte()).unwrap_or(base),
         None => base,
     }
 }

@@ -248,7 +248,7 @@ impl Status {
     #[inline(always)]
     pub(crate) fn locate(self) -> Option<(Domain, u16)> {
         #[cfg(all(target_pointer_width = "64", feature = "all"))]
-        if self.context_number() == 0 {
+        if self.context_byte() == 0 {
             return Some((
                 self.table_domain(),
                 any::row(self.table_domain(), self.native())?,
@@ -257,14 +257,14 @@ impl Status {
         let rows = columns::rows(self.table_domain())?;
         Some((
             self.table_domain(),
-            rows.find(self.native(), self.context_number())?,
+            rows.find(self.native(), self.context_byte())?,
         ))
     }
 
-    /// Returns the code's row in a registered custom table.
+    /// Returns the code's row in a registered custom table, whose contexts are stored unchanged.
     #[inline]
     fn custom_row(self) -> Option<Row> {
-        registered(self.table_domain())?.row_in(self.native(), self.context_number())
+        registered(self.table_domain())?.row_in(self.native(), self.context_byte().into())
     }
 
     /// Returns the code's string from one column of the built-in tables, with its NUL terminator.
@@ -303,7 +303,7 @@ impl Status {
     #[must_use]
     pub fn verdict(self) -> Verdict {
         let verdict = match registered(self.table_domain()) {
-            Some(table) => table.verdict_in(self.native(), self.context_number()),
+            Some(table) => table.verdict_in(self.native(), self.context_byte().into()),
             None => contexts::builtin_verdict(self),
         };
         // Most statuses have no facts, and firmware that states none does not link `given`.

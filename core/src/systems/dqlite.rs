@@ -138,7 +138,7 @@ pub fn from_decoded(number: i32, message: &[u8]) -> Status {
     }
     let (own, is_success) = (Status::new(DOMAIN, number), sqlite::classify(number).is_ok());
     // If dqlite also uses the number, only another message shows that SQLite sent it.
-    let is_shared = VARIANTS.find(number, WIRE.number()).is_some();
+    let is_shared = VARIANTS.verdict(own.with_context(WIRE)).is_some();
     let status = match (is_shared && (is_success || message.is_empty()), is_success) {
         (true, _) => own.with_context(WIRE),
         (false, true) => own, // unlisted, because a FAILURE is not a success whatever its number
@@ -213,7 +213,7 @@ pub(crate) const fn shared_code(status: Status) -> Option<Code> {
     let domain = match (status.table_domain(), number) {
         (Domain::SQLITE, NOT_LEADER | LEADERSHIP_LOST) => DOMAIN,
         // In this domain, only a FAILURE response has a context.
-        (DOMAIN, ..FIRST_OWN_NUMBER) if status.context_number() != 0 => {
+        (DOMAIN, ..FIRST_OWN_NUMBER) if status.context_byte() != 0 => {
             // A FAILURE with the number 0 must not be `OK`.
             if sqlite::classify(number).is_ok() {
                 Domain::NONE

@@ -198,8 +198,8 @@ impl RowIndex {
         }
     }
 
-    /// Returns the variant of a number for a context if there is one, and otherwise its base row.
-    pub(crate) fn find(&self, native: i32, context: u16) -> Option<u16> {
+    /// Returns the variant of a number for a context byte, or else its base row.
+    pub(crate) fn find(&self, native: i32, context: u8) -> Option<u16> {
         let variant = if context == 0 {
             None
         } else {

@@ -87,7 +87,10 @@ impl Table {
     #[must_use]
     pub fn row_in(&'static self, native: i32, context: u16) -> Option<Row> {
         let id = match &self.0.indexes {
-            Some(indexes) => indexes.rows.find(native, context)?,
+            Some(indexes) => {
+                let byte = crate::status::context_byte(self.0.domain, context);
+                indexes.rows.find(native, byte)?
+            }
             None => {
                 let find = |context| {
                     self.0

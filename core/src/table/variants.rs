@@ -10,13 +10,14 @@ use crate::verdict::Verdict;
 pub struct Variant {
     native: i32,
     verdict: u32,
-    context: u16,
+    /// The context as a status stores it.
+    context: u8,
 }
 
 impl Variant {
     /// Creates a slot. This is called by generated code.
     #[must_use]
-    pub const fn new(native: i32, context: u16, verdict: u32) -> Variant {
+    pub const fn new(native: i32, context: u8, verdict: u32) -> Variant {
         Variant {
             native,
             verdict,
@@ -26,7 +27,7 @@ impl Variant {
 
     /// Combines a number and a context into a hash key.
     #[must_use]
-    pub const fn key(native: i32, context: u16) -> u64 {
+    pub const fn key(native: i32, context: u8) -> u64 {
         native as u32 as u64 | (context as u64) << 32
     }
 }
@@ -46,12 +47,13 @@ impl Variants {
         slots: &[],
     };
 
-    /// Returns the [bits](Variants::bit) of the numbers that have a variant for an HTTP status.
+    /// Returns the [bits](Variants::bit) of the numbers that have a variant whose context byte is
+    /// in the range of the HTTP statuses.
     #[allow(dead_code)] // depends on the target and the enabled systems
     pub(crate) const fn http_numbers(&self) -> u64 {
         let (mut set, mut i) = (0, 0);
         while i < self.slots.len() {
-            if self.slots[i].context > crate::status::LAST_NUMBERED_CONTEXT {
+            if self.slots[i].context >= crate::status::FIRST_HTTP_BYTE {
                 set |= Variants::bit(self.slots[i].native);
             }
             i += 1;
@@ -69,12 +71,12 @@ impl Variants {
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     #[cfg_attr(not(target_pointer_width = "64"), inline(never))]
     pub(crate) fn verdict(&self, status: crate::Status) -> Option<Verdict> {
-        Some(self.find(status.native(), status.context_number())?.1)
+        Some(self.find(status.native(), status.context_byte())?.1)
     }
 
     /// Returns the slot and the verdict of the variant with exactly this number and context.
     #[inline]
-    pub(crate) const fn find(&self, native: i32, context: u16) -> Option<(usize, Verdict)> {
+    pub(crate) const fn find(&self, native: i32, context: u8) -> Option<(usize, Verdict)> {
         let slot = self.perfect.slot(Variant::key(native, context));
         if slot >= self.slots.len() {
             return None;
@@ -91,8 +93,9 @@ impl Variants {
     /// Returns the status in a context if its number has a variant for it, and otherwise unchanged.
     #[cfg(any(feature = "kafka", feature = "sqlstate"))]
     pub(crate) fn select(&self, status: crate::Status, context: crate::Context) -> crate::Status {
-        match self.find(status.native(), context.number()) {
-            Some(_) => status.with_context(context),
+        let variant = status.with_context(context);
+        match self.find(status.native(), variant.context_byte()) {
+            Some(_) => variant,
             None => status,
         }
     }

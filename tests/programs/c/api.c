@@ -141,8 +141,8 @@ static void format_truncates_and_terminates(void) {
     derrno_format(buf, sizeof buf, CODE(ZOOKEEPER, INT_MIN));
     CHECK_STR(buf, "zookeeper:-2147483648");
     derrno_format(buf, sizeof buf,
-                  in_context(derrno_from_native(0x81, 7), 599));
-    CHECK_STR(buf, "0x0081:7@599");
+                  in_context(derrno_from_native(0x81, 7), 255));
+    CHECK_STR(buf, "0x0081:7@255");
     derrno_format(buf, sizeof buf, in_context(CODE(FAUNA, 52), 503));
     CHECK_STR(buf, "fauna:time_out@503");
 }
@@ -160,7 +160,7 @@ static void codes_are_found(void) {
     CHECK(!derrno_find(127, "NONODE", &code) && code.native == 42);
 
     CHECK(derrno_parse("fauna:time_out@503", &code) && code.table_domain == DERRNO_DOMAIN_FAUNA &&
-          IN(code, derrno_context_of(0, 503)));
+          IN(code, derrno_context_of(DERRNO_DOMAIN_FAUNA, 503)));
     CHECK(derrno_parse("zookeeper:-101 NONODE", &code) && code.native == -101);
     CHECK(!derrno_parse("zookeeper", &code) && !derrno_parse(NULL, &code) &&
           !derrno_parse("", NULL));
@@ -217,7 +217,8 @@ static void adapters_return_codes(void) {
     CHECK_CODE(derrno_from_fauna("time_out", 503 + 0x10000), "fauna:time_out");
     CHECK(derrno_kind(derrno_classify(derrno_from_fauna(NULL, 404))) == DERRNO_KIND_NOT_FOUND);
     CHECK(derrno_from_jetstream(10077, 503, "maximum messages exceeded").context == 1);
-    CHECK(IN(derrno_from_jetstream(10077, 503, NULL), derrno_context_of(0, 503)));
+    CHECK(IN(derrno_from_jetstream(10077, 503, NULL),
+             derrno_context_of(DERRNO_DOMAIN_JETSTREAM, 503)));
     CHECK(derrno_from_jetstream(10077, 1, NULL).context == 0); // 1 is not an HTTP status
     CHECK(derrno_from_nats_client(1, 10077, "(js.c:535): maximum messages exceeded").context == 1);
 }
@@ -276,10 +277,14 @@ static void facts_and_operations_are_not_interchangeable(void) {
 static void a_context_is_kept_exactly_or_not_at_all(void) {
     for (int number = -1; number < 1000; number++) {
         char expected[32];
-        const bool fits = (number >= 1 && number <= 55) || (number >= 400 && number <= 599);
         snprintf(expected, sizeof expected, "0x0081:7@%d", number);
         CHECK_CODE(in_context(derrno_from_native(0x81, 7), number),
-                   fits ? expected : "0x0081:7");
+                   number >= 1 && number <= 255 ? expected : "0x0081:7");
+
+        // Fauna's HTTP statuses take the place of the contexts above 55.
+        const bool fits = (number >= 1 && number <= 55) || (number >= 400 && number <= 599);
+        snprintf(expected, sizeof expected, "fauna:0@%d", number);
+        CHECK_CODE(in_context(CODE(FAUNA, 0), number), fits ? expected : "fauna:0");
     }
 }
 
@@ -404,7 +409,7 @@ static void received_bytes_are_decoded(void) {
     const char late[] = "{\"error\":{\"code\":\"time_out\",\"message\":\"late\"}}";
     CHECK(derrno_decode_fauna(503, (const uint8_t *)late, strlen(late), &d, sizeof d) ==
               DERRNO_DECODED_FAILED &&
-          IN(d.status, derrno_context_of(0, 503)));
+          IN(d.status, derrno_context_of(DERRNO_DOMAIN_FAUNA, 503)));
     CHECK(derrno_effect(derrno_classify(d.status)) == DERRNO_EFFECT_MAYBE_APPLIED &&
           d.message_len == 4);
     CHECK(derrno_decode_fauna(0, (const uint8_t *)late, strlen(late), &d, sizeof d) ==

@@ -124,7 +124,8 @@ for domain, number in NUMBERS.items():
     assert [
         lib.derrno_row_at(number, c.c_size_t(len(rows) + i), None, c.c_size_t(0)) for i in (-1, 0)
     ] == [True, False], domain
-    contexts = {row.context for row in rows} | {0, 55, 503}
+    last = 503 if domain in ("fauna", "jetstream") else 255
+    contexts = {row.context for row in rows} | {0, 55, last}
     for native in {row.native for row in rows} | set(UNLISTED):
         for context in contexts:
             same(domain, number, native, context, 0)

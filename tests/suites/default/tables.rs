@@ -223,6 +223,9 @@ fn text_form_round_trips() {
         " zookeeper:ZNONODE ".parse(),
         Ok(Status::new(Domain::ZOOKEEPER, -101))
     );
+    let high = Status::new(Domain::new(0x81), 7).with_context_number(159);
+    assert_eq!(high.to_string(), "0x0081:7@159");
+    assert_eq!("129:7@159".parse(), Ok(high));
     assert_eq!("129:7".parse(), Ok(Status::new(Domain::new(0x81), 7)));
 }
 
@@ -243,6 +246,8 @@ fn invalid_text_gives_a_specific_parse_error() {
         ("zookeeper:99999999999", E::NumberTooLarge),
         ("fauna:time_out@", E::BadContext),
         ("fauna:time_out@65536", E::BadContext),
+        ("fauna:time_out@56", E::BadContext),
+        ("zookeeper:-101@503", E::BadContext),
         ("zookeeper:-101 NOAUTH", E::WrongName),
     ] {
         let found = text.parse::<Status>();

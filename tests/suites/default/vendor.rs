@@ -74,7 +74,7 @@ fn custom_tables_conform_whatever_their_cells_and_numbers() {
         );
         let _ = writeln!(
             table,
-            ",,{native},599,\"A{i} {cell}\",io,it broke; fix it,\"{cell}\","
+            ",,{native},255,\"A{i} {cell}\",io,it broke; fix it,\"{cell}\","
         );
     }
     // Add a table with a single row, a table that exactly fills an 8-bit index, and a table with

@@ -71,6 +71,22 @@ impl Domain {
         }
     }
 
+    /// Returns the byte in which a status stores a context, or 0 if the domain cannot have it.
+    #[must_use]
+    pub const fn context_byte(&self, context: u16) -> u8 {
+        derrno::internal::context_byte(derrno::Domain::new(self.number), context)
+    }
+
+    /// Describes the numbers that the domain's contexts can have, for error messages.
+    #[must_use]
+    pub const fn context_range(&self) -> &'static str {
+        if self.status_is_context {
+            "1 to 55, or an HTTP status from 400 to 599"
+        } else {
+            "1 to 255"
+        }
+    }
+
     /// Returns the verdict of a number without a row, according to [`unlisted`](Domain::unlisted).
     #[must_use]
     pub fn fallback(&self, native: i32, context: u16) -> Verdict {

@@ -6,6 +6,7 @@
 
 use std::fmt::Write;
 
+use derrno::internal::{context_byte, has_http_contexts};
 use derrno_codes::Definition;
 use derrno_codes::codegen::c;
 use derrno_codes::codegen::tables::constant;
@@ -61,12 +62,17 @@ fn main_header(errno: &Definition) -> String {
         .expect("errno has this row");
     let (first_status, no_response) = (400, no_response.native);
     let first_custom = format!("{:#06x}", derrno::Domain::FIRST_CUSTOM.number());
-    let offset = first_status - u16::from(derrno::internal::context_byte(first_status));
+    let offset = first_status - u16::from(context_byte(derrno::Domain::FAUNA, first_status));
+    let with_http = derrno::Domain::ALL
+        .iter()
+        .filter(|it| has_http_contexts(**it));
+    let is_http = Vec::from_iter(with_http.map(|it| format!("(domain) == {}", it.number())));
     let constants = include_str!("../../../ffi/templates/constants.h")
         .replace("@VERSION@", env!("CARGO_PKG_VERSION"))
         .replace("@FIRST_CUSTOM@", &first_custom)
         .replace("@DOMAIN@", &errno.number.to_string())
         .replace("@NO_RESPONSE@", &no_response.to_string())
+        .replace("@IS_HTTP_DOMAIN@", &is_http.join(" || "))
         .replace("@OFFSET@", &offset.to_string())
         .replace("@FIRST_STATUS@", &first_status.to_string());
     let constants = format!("\n{constants}{}", c::vocabulary().trim_end());

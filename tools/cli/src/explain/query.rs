@@ -50,10 +50,14 @@ impl<'a> Query<'a> {
         {
             (code, facts) = (before, facts | fact);
         }
+        let fits = |context| match &domain {
+            Some(domain) => can_have(*domain, context),
+            None => Domain::ALL.iter().any(|domain| can_have(*domain, context)),
+        };
         let (code, context) = code
             .rsplit_once('@')
             .and_then(|(code, context)| Some((code, Some(context.parse().ok()?))))
-            .filter(|(_, context)| context.is_some_and(|one| one == 0 || context_byte(one) != 0))
+            .filter(|(_, context)| context.is_some_and(fits))
             .unwrap_or((code, None));
         Query {
             domain,
@@ -152,6 +156,7 @@ impl<'a> Query<'a> {
     /// alias may apply.
     fn contexts(&self, row: Row) -> Vec<Status> {
         match self.context {
+            Some(context) if !can_have(row.table().domain(), context) => Vec::new(),
             Some(context) => vec![row.status().with_context_number(context)],
             None => row
                 .table()
@@ -161,6 +166,11 @@ impl<'a> Query<'a> {
                 .collect(),
         }
     }
+}
+
+/// Returns whether a status of the domain can have this context, where 0 means none.
+fn can_have(domain: Domain, context: u16) -> bool {
+    context == 0 || context_byte(domain, context) != 0
 }
 
 /// Parses the domain before the first `:`, by name or number.

@@ -59,7 +59,8 @@ fn numbers(domain: &Definition, out: &mut String) {
     let status =
         |native, context| Status::new(Domain::new(id), native).with_context_number(context);
     let mut natives = BTreeSet::from([i32::MIN, -65_531, 65_541, i32::MAX]);
-    let mut contexts = BTreeSet::from([0, 55]);
+    let last_context = if domain.status_is_context { 55 } else { 255 };
+    let mut contexts = BTreeSet::from([0, last_context]);
     for row in &domain.rows {
         let status = status(row.native, row.context);
         let (v, message) = (status.verdict(), row.message);

@@ -151,6 +151,7 @@ fn a_sqlstate_is_looked_up_by_its_five_characters() {
 fn a_context_selects_one_meaning_and_all_are_listed_without_it() {
     assert_eq!(titles("fauna:time_out@503"), ["fauna:time_out@503"]);
     assert_eq!(titles("time_out@503"), ["fauna:time_out@503"]);
+    assert_eq!(titles("redis:ERR@159"), ["redis:ERR@159"]);
     assert_eq!(titles("time_out").len(), 3);
     assert_eq!(
         titles("zookeeper:-2"),

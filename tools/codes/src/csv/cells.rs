@@ -1,10 +1,10 @@
 //! Parses one CSV record into a row.
 
-use derrno::internal::{Errno, context_byte, packed_sqlstate};
+use derrno::internal::{Errno, packed_sqlstate};
 use derrno::{Advice, Doubt, Effect, Kind, Lost, Operation, Origin, Severity, Verdict};
 
 use crate::evidence::Evidence;
-use crate::model::{Details, Mentions, RowDecl};
+use crate::model::{Details, Domain, Mentions, RowDecl};
 
 const REQUIRED: [&str; 6] = [
     "domain",
@@ -209,12 +209,12 @@ impl<'a> Cells<'a> {
         packed.or_else(|| self.number("native", "-2147483648 to 2147483647"))
     }
 
-    fn context(&mut self) -> u16 {
-        const RANGE: &str = "0 to 55, or an HTTP status from 400 to 599";
-        let context = self.number("context", RANGE).unwrap_or(0);
-        if context != 0 && context_byte(context) == 0 {
+    fn context(&mut self, domain: &Domain) -> u16 {
+        let range = domain.context_range();
+        let context = self.number("context", range).unwrap_or(0);
+        if context != 0 && domain.context_byte(context) == 0 {
             self.errors.push(format!(
-                "invalid context `{context}`; use a number from {RANGE}"
+                "invalid context `{context}`; use a number from {range}"
             ));
         }
         context
@@ -251,7 +251,7 @@ impl<'a> Cells<'a> {
 
     /// Parses the row, or returns `None` if the row has no number. A built-in row may omit both its
     /// verdict and its message.
-    pub(super) fn row(&mut self, domain: &str, line: usize, builtin: bool) -> Option<RowDecl> {
+    pub(super) fn row(&mut self, domain: &Domain, line: usize, builtin: bool) -> Option<RowDecl> {
         let (name, message) = (self.get("name"), self.get("message"));
         let inherited = [
             "kind", "advice", "effect", "severity", "origin", "lost", "errno", "message",
@@ -295,7 +295,7 @@ impl<'a> Cells<'a> {
             .filter(|alias| !alias.is_empty());
         self.flag("upstream_retry"); // validated here, and compared with the verdict by a test
         let row = RowDecl {
-            context: self.context(),
+            context: self.context(domain),
             name: name.to_owned().leak(),
             verdict,
             message: message.to_owned().leak(),
@@ -328,8 +328,8 @@ impl<'a> Cells<'a> {
         };
         for (column, derive) in DERIVED {
             let cell = self.get(column);
-            if !cell.is_empty() && cell != derive(domain, &row) {
-                let derived = derive(domain, &row);
+            if !cell.is_empty() && cell != derive(domain.name, &row) {
+                let derived = derive(domain.name, &row);
                 self.errors.push(format!(
                     "{column} is `{cell}`, but the other cells give `{derived}`; leave it empty"
                 ));

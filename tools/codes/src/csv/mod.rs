@@ -115,7 +115,7 @@ fn parse(text: &[u8], builtin: bool) -> (Vec<Definition>, Vec<Problem>) {
             errors: Vec::new(),
         };
         let definition = select_domain(&mut cells, &mut domains, builtin);
-        let row = cells.row(definition.name, *line, builtin);
+        let row = cells.row(&definition.domain, *line, builtin);
         let classes = ["parent", "second_parent", "raised_as"];
         for column in classes
             .into_iter()

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno::internal::{context_byte, http_fallback};
+use derrno::internal::http_fallback;
 use derrno::{Effect, Kind, Origin, Verdict};
 use derrno_codes::{Context, Definition, Domain, Mentions, Range, RowDecl, Space, Unlisted, csv};
 use serde::Deserialize;
@@ -211,14 +211,17 @@ fn configure(
     let mut contexts: Vec<Context> = Vec::new();
     for entry in settings.context {
         let (offset, entry) = (entry.span().start, entry.into_inner());
-        if context_byte(entry.number) == 0
+        if definition.context_byte(entry.number) == 0
             || contexts
                 .iter()
                 .any(|other| other.number == entry.number || other.name == entry.name)
         {
             report(
                 offset,
-                "a context must have a unique name and a unique number from 1 to 55".to_owned(),
+                format!(
+                    "a context must have a unique name and a unique number from {}",
+                    definition.context_range()
+                ),
             );
         }
         contexts.push(Context {

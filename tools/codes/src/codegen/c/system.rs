@@ -93,7 +93,7 @@ fn contexts(domain: &Definition) -> String {
         if !context.label.is_empty() {
             let _ = writeln!(text, "{}", comment(context.label));
         }
-        let byte = derrno::internal::context_byte(context.number);
+        let byte = domain.context_byte(context.number);
         let _ = writeln!(
             text,
             "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT_({}, {byte})",

@@ -5,7 +5,6 @@ use std::collections::HashMap;
 use std::fmt::{Display, Write};
 
 use crate::{Definition, Domain, RowDecl, Space};
-use derrno::internal::context_byte;
 use derrno::internal::table::{CLOSES, Edge, NONE, RETIRED, Region, Variant};
 
 use super::index::{Hash, index};
@@ -118,7 +117,7 @@ fn variants(domain: &Definition) -> String {
     }
     let keys: Vec<u64> = rows
         .iter()
-        .map(|(_, row)| Variant::key(row.native, row.context))
+        .map(|(_, row)| Variant::key(row.native, domain.context_byte(row.context)))
         .collect();
     let hash = tight(&keys, |_| true).expect("distinct keys have a perfect hash");
     let used = hash
@@ -131,7 +130,7 @@ fn variants(domain: &Definition) -> String {
         Some((_, row)) => format!(
             "Variant::new({}, {}, {:#x})",
             row.native,
-            row.context,
+            domain.context_byte(row.context),
             row.verdict.bits()
         ),
         None => "Variant::new(0, 0, 0)".to_owned(),
@@ -175,7 +174,7 @@ fn rules(domain: &Definition) -> Result<String, String> {
         });
     let (mut rules, mut wordings, mut start) = (Vec::new(), String::new(), 0);
     for rule in &tree.rules {
-        let (context, parts) = (context_byte(rule.context), rule.parts.len());
+        let (context, parts) = (domain.context_byte(rule.context), rule.parts.len());
         rules.push(format!(
             "Rule::new({}, {context}, {start}, {parts}, {})",
             rule.native, rule.next
