@@ -336,6 +336,10 @@ bool derrno_is(struct derrno_status status, uint8_t domain, int32_t native);
 // user data that the server quotes cannot. Case is ignored. For any other message, the result is
 // `status`.
 //
+// dqlite is the exception, because the number in its FAILURE response may be a column count. A
+// status in DERRNO_DOMAIN_DQLITE without a context is taken for such a response, and follows the
+// rule that derrno_from_dqlite_client() describes.
+//
 // `text` is NULL or points to `len` bytes.
 struct derrno_status derrno_with_text(struct derrno_status status, const char *text, size_t len);
 
@@ -452,6 +456,9 @@ extern "C" {
 // Creates a status from a domain and a native error number. Prefer an adapter if one exists for
 // your client library. For (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because
 // errno is often 0 after a timeout. Use derrno_from_errno() for errno values.
+//
+// For a response from dqlite, use derrno_from_dqlite_client(). A number that looks like SQLITE_BUSY
+// may be the column count of a write that was stored.
 static inline struct derrno_status derrno_from_native(uint8_t domain, int32_t native) {
     const bool no_response = domain == DERRNO_DOMAIN_ERRNO_ && native == 0;
     const struct derrno_status status = {domain, 0, 0, no_response ? DERRNO_NO_RESPONSE_ : native};

@@ -24,6 +24,9 @@ const unknown Verdict = table.UnknownVerdict
 // Classify returns the verdict for a system's own error number, in constant time. The verdict is
 // unlisted if the number is not in the table, or if the system's package is not imported.
 // [DomainErrno] uses Linux's numbers; pass a syscall.Errno to [FromError] instead.
+//
+// Do not pass the number from a dqlite response, which may be the column count of a write that was
+// stored. Pass go-dqlite's error to [FromError], which also reads the message.
 func Classify(domain Domain, native int32) Verdict {
 	verdict, _ := lookup(domain, native, 0)
 	return verdict

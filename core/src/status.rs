@@ -48,7 +48,9 @@ impl Status {
     pub const OK: Status = Status::new(Domain::ERRNO, 0);
 
     /// Creates a status from a native number, which need not be in the domain's table. Prefer the
-    /// domain's `from_*` adapter if it has one, because the number alone can be ambiguous.
+    /// domain's `from_*` adapter if it has one, because the number alone can be ambiguous. For
+    /// example, a number from dqlite that looks like `SQLITE_BUSY` may be the column count of a write
+    /// that was stored.
     #[must_use]
     pub const fn new(domain: Domain, native: i32) -> Status {
         Status::from_parts(domain, 0, native)

@@ -139,6 +139,10 @@ pub extern "C" fn derrno_is(status: derrno_status, domain: u8, native: i32) -> b
 /// user data that the server quotes cannot. Case is ignored. For any other message, the result is
 /// `status`.
 ///
+/// dqlite is the exception, because the number in its FAILURE response may be a column count. A
+/// status in DERRNO_DOMAIN_DQLITE without a context is taken for such a response, and follows the
+/// rule that derrno_from_dqlite_client() describes.
+///
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_with_text(

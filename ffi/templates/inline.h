@@ -14,6 +14,9 @@ extern "C" {
 // Creates a status from a domain and a native error number. Prefer an adapter if one exists for
 // your client library. For (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because
 // errno is often 0 after a timeout. Use derrno_from_errno() for errno values.
+//
+// For a response from dqlite, use derrno_from_dqlite_client(). A number that looks like SQLITE_BUSY
+// may be the column count of a write that was stored.
 static inline struct derrno_status derrno_from_native(uint8_t domain, int32_t native) {
     const bool no_response = domain == DERRNO_DOMAIN_ERRNO_ && native == 0;
     const struct derrno_status status = {domain, 0, 0, no_response ? DERRNO_NO_RESPONSE_ : native};

@@ -351,6 +351,8 @@ extern "C" {
 // derrno_no_response(). The result is also derrno_no_response() if `rv` is 1 but `message` is NULL
 // or `failure_code` is 0 (except for the server's "empty statement" error).
 //
+// With a client of your own, pass 1 and the code and message of the FAILURE response.
+//
 // Clear `errcode` before each request, as above. The client also returns 1 when the connection
 // breaks in the middle of a response, in which case the previous FAILURE's code and message are
 // left in place.

@@ -157,7 +157,7 @@ pub fn row_with_text(domain: Domain, native: Option<i32>, text: &str) -> Option<
         // If the message alone identifies the code, the number must not be assumed.
         let given = native.filter(|_| !domain.has_symbolic_codes());
         let bare = Status::new(domain, given.unwrap_or(0));
-        let found = Some(bare.with_text(text)).filter(|found| *found != bare)?;
+        let found = Some(bare.with_wording(text)).filter(|found| *found != bare)?;
         found
             .row()
             .filter(|row| native.is_none_or(|native| native == row.native()))

@@ -58,6 +58,9 @@ def from_error(
     `context` is the name of one of the domain's contexts, such as "FSYNC", or the HTTP status (400
     to 599) that accompanied a Fauna or JetStream code. It replaces any context that the status has.
 
+    Do not pass the number from a dqlite response, which may be the column count of a write that
+    was stored. Pass the response's bytes to `derrno.wire.dqlite`.
+
     To classify an exception of your own, give it a `derrno_status` attribute that holds a `Status`.
     If it replaces an unrecognized or doubtful exception, it gets `SEVERAL_STEPS` to stay in doubt.
     An unrecognized exception has the status of its `__cause__`. An exception group has that of the

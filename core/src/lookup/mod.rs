@@ -345,6 +345,11 @@ impl Status {
     /// so user data that the server quotes cannot. Case is ignored. The time does not depend on the
     /// number of wordings. Custom domains have no wordings.
     ///
+    /// dqlite is the exception, because the number in its FAILURE response may be a column count.
+    /// For a status in that domain without a context, the result is that of
+    /// [`dqlite::from_failure`](crate::codes::dqlite::from_failure). Never put such a number in the
+    /// `sqlite` domain, where five columns would be classified as `SQLITE_BUSY`.
+    ///
     /// ```
     /// use derrno::{Status, codes::redis};
     /// let error = Status::new(redis::DOMAIN, 0);
@@ -354,6 +359,19 @@ impl Status {
     #[inline(always)]
     #[must_use]
     pub fn with_text(self, message: impl AsRef<[u8]>) -> Status {
+        #[cfg(feature = "dqlite")]
+        if self.table_domain() == Domain::DQLITE && self.context_byte() == 0 {
+            let failure = crate::generated::dqlite::from_failure(self.native(), message);
+            return failure.with_facts(self.facts());
+        }
+        self.with_wording(message)
+    }
+
+    /// Like `with_text`, but applies only the domain's text rules.
+    #[doc(hidden)]
+    #[inline(always)]
+    #[must_use]
+    pub fn with_wording(self, message: impl AsRef<[u8]>) -> Status {
         match columns::rules(self.table_domain()) {
             Some(rules) => rules.refine(self, &message),
             None => self,

@@ -128,7 +128,7 @@ fn every_wording_selects_its_row_in_any_case_and_only_at_the_start() {
                 expected,
                 "{wording}"
             );
-            assert_eq!(bare.with_text(format!("~{message}")), bare, "{wording}");
+            assert_eq!(bare.with_wording(format!("~{message}")), bare, "{wording}");
             let facts = Facts::RESENT;
             assert_eq!(
                 bare.with_facts(facts).with_text(&message),

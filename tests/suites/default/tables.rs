@@ -332,7 +332,7 @@ fn text_selects_the_variant() {
     ] {
         assert_eq!(found(Domain::DQLITE, native, text), Some(kind), "{text}");
     }
-    assert_eq!(found(Domain::DQLITE, 5, "something else"), None);
+    assert_eq!(found(Domain::JETSTREAM, 10077, "something else"), None);
     for (text, kind) in [
         ("Exceeded MaxRequestBatch of 5", Some(Kind::TOO_LARGE)),
         ("Exceeded MaxRequestBatch", None),

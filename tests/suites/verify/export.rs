@@ -12,7 +12,7 @@ use serde_json::json;
 
 /// Returns the arguments of `classify` in examples/from_export.py and the library's answer, as JSON.
 fn case(status: Status, text: &str) -> String {
-    let verdict = status.with_text(text).verdict();
+    let verdict = status.with_wording(text).verdict();
     let (domain, context) = (status.table_domain().name(), status.context_number());
     let facts = Vec::from_iter(status.facts().names());
     let expected = json!({

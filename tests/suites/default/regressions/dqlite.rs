@@ -95,6 +95,18 @@ fn failure_with_code_0_is_neither_a_success_nor_an_empty_statement() {
 }
 
 #[test]
+fn a_status_built_by_hand_does_not_believe_a_column_count() {
+    let by_hand = |number, text| Status::new(Domain::DQLITE, number).with_text(text);
+    for count in (0..=2000).filter(|count| *count != sqlite::CONSTRAINT_TRIGGER.native()) {
+        let verdict = by_hand(count, "id").verdict();
+        assert!(verdict.in_doubt(), "{count}");
+        assert!(!verdict.may_retry(Operation::SINGLE_WRITE.new_session()));
+    }
+    assert!(by_hand(5, "database is locked").is(sqlite::BUSY));
+    assert!(by_hand(2067, "UNIQUE constraint failed: t.id").is(sqlite::CONSTRAINT_UNIQUE));
+}
+
+#[test]
 fn raft_text_with_code_1_is_a_raft_error_not_an_sql_error() {
     for (text, expected) in [
         ("I/O error", "raft:18 RAFT_IOERR"),

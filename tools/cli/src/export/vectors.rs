@@ -137,7 +137,7 @@ fn texts(domain: &Definition, out: &mut String) {
         put(
             "text",
             domain.number.into(),
-            Status::new(Domain::new(domain.number), native).with_text(&text),
+            Status::new(Domain::new(domain.number), native).with_wording(&text),
         );
         if domain.system == "dqlite" {
             put("dqlite", 0, dqlite::from_failure(native, &text));
