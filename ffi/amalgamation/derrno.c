@@ -5,7 +5,7 @@
 // This is derrno 0.1.0, errno for distributed systems. Compile derrno.c as C99 or later.
 // To regenerate the files, run this command with their directory as DIR:
 //
-//     derrno vendor dqlite --names --retry --out DIR
+//     derrno vendor dqlite --port=posix --port=windows --names --retry --out DIR
 //
 // The files contain only what the command selects. Other functions need a system or an
 // option, such as errno for derrno_from_errno(), --names for derrno_name(), or
@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_0796c127ac0c
+#ifndef DERRNO_COPY_452bc45848c8
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 
@@ -38,7 +38,7 @@
 // number and context are then compared with the arguments, so `shifts` and `slots` do not need to
 // be reviewed: a wrong entry could hide a row, but could never select another code's verdict.
 
-// A context is stored in one byte: the numbers up to 55, followed by the HTTP statuses from 400.
+// The byte that stores each kind of context.
 #define DERRNO_IN_ANY 0
 #define DERRNO_IN_STATUS(status) ((status) - DERRNO_HTTP_STATUS_OFFSET)
 #define DERRNO_IN_TEXT(number, text) number
@@ -1116,16 +1116,6 @@ static inline bool derrno_raft_refine_(struct derrno_status *status, struct derr
     return derrno_apply_(derrno_raft_search_(0, text), status);
 }
 
-struct derrno_status derrno_with_text(struct derrno_status status, const char *text, size_t len) {
-    switch (status.table_domain) {
-    case 2: derrno_dqlite_refine_(&status, derrno_bytes_(text, len)); break;
-    case 3: derrno_sqlite_refine_(&status, derrno_bytes_(text, len)); break;
-    case 4: derrno_raft_refine_(&status, derrno_bytes_(text, len)); break;
-    default: (void)text, (void)len;
-    }
-    return status;
-}
-
 // =================================================================================================
 // dqlite.
 
@@ -1152,21 +1142,22 @@ static uint8_t derrno_dqlite_domain_(struct derrno_status status) {
 struct derrno_status derrno_from_dqlite_node(int rc) {
     // Up to version 1.11.1, some functions returned raft error codes.
     const bool is_raft = derrno_dqlite_find_(rc, 0) < 0 && derrno_raft_find_(rc, 0) >= 0;
-    return DERRNO_CODE_(is_raft ? DERRNO_DOMAIN_RAFT : DERRNO_DOMAIN_DQLITE, rc);
+    const uint8_t domain = is_raft ? DERRNO_DOMAIN_RAFT : DERRNO_DOMAIN_DQLITE;
+    return DERRNO_CODE_(domain, rc);
 }
 
 // Most numbers in a FAILURE response are SQLite's. Where dqlite gives such a number its own
 // meaning, the message selects the verdict.
-static struct derrno_status derrno_dqlite_failure_(int32_t number, const char *message) {
+static struct derrno_status derrno_dqlite_failure_(int32_t number, struct derrno_text_ message) {
     struct derrno_status own = DERRNO_CODE_(DERRNO_DOMAIN_DQLITE, number);
     const struct derrno_status sqlite = DERRNO_CODE_(DERRNO_DOMAIN_SQLITE, number);
-    if (derrno_dqlite_refine_(&own, DERRNO_STRING_(message))) return own;
-    // The caller clears the number before each request, so 0 is a response only with a known text.
-    if (number == 0) return derrno_no_response();
+    if (derrno_dqlite_refine_(&own, message)) return own;
+    if (number <= 0)
+        return number == 0 ? derrno_with_context(own, DERRNO_DQLITE_CONTEXT_WIRE) : sqlite;
     if (number == DERRNO_SQLITE_ERROR) {
         // A failed membership change is reported as a generic error with raft's message.
         struct derrno_status raft = DERRNO_CODE_(DERRNO_DOMAIN_RAFT, number);
-        return derrno_raft_refine_(&raft, DERRNO_STRING_(message)) ? raft : sqlite;
+        return derrno_raft_refine_(&raft, message) ? raft : sqlite;
     }
     // A trigger chooses its own message, so no message can confirm that code.
     if (number > DERRNO_DQLITE_MAX_COLUMNS_ || number == DERRNO_SQLITE_CONSTRAINT_TRIGGER)
@@ -1174,9 +1165,20 @@ static struct derrno_status derrno_dqlite_failure_(int32_t number, const char *m
     // After a failed query, the client reports the column count and the name of the first column.
     struct derrno_status primary =
         DERRNO_CODE_(DERRNO_DOMAIN_SQLITE, number & DERRNO_DQLITE_PRIMARY_MASK_);
-    if (derrno_sqlite_refine_(&primary, DERRNO_STRING_(message))) return sqlite;
+    if (derrno_sqlite_refine_(&primary, message)) return sqlite;
     own.native = DERRNO_SQLITE_ERROR;
     return derrno_with_context(own, DERRNO_DQLITE_CONTEXT_COLUMN_COUNT);
+}
+
+// derrno_with_text() for this domain. Only a FAILURE response has a message.
+static void derrno_dqlite_with_text_(struct derrno_status *status, struct derrno_text_ message) {
+    if (status->context != 0) {
+        derrno_dqlite_refine_(status, message);
+    } else {
+        const uint16_t facts = status->facts;
+        *status = derrno_dqlite_failure_(status->native, message);
+        status->facts = facts;
+    }
 }
 
 struct derrno_status(derrno_from_dqlite_client)(int rv, uint64_t failure_code,
@@ -1184,7 +1186,11 @@ struct derrno_status(derrno_from_dqlite_client)(int rv, uint64_t failure_code,
     if (rv == 0) return DERRNO_CODE_(DERRNO_DOMAIN_DQLITE, DERRNO_DQLITE_OK);
     if (rv != DERRNO_DQLITE_RECEIVED_FAILURE_ || message == NULL || failure_code > INT32_MAX)
         return derrno_no_response();
-    return derrno_dqlite_failure_((int32_t)failure_code, message);
+    const struct derrno_status status =
+        derrno_dqlite_failure_((int32_t)failure_code, DERRNO_STRING_(message));
+    // The caller clears the number before each request, so 0 is a response only with a known text.
+    const bool is_cleared = failure_code == 0 && status.context == DERRNO_IN_DQLITE_WIRE;
+    return is_cleared ? derrno_no_response() : status;
 }
 
 // =================================================================================================
@@ -1194,6 +1200,16 @@ struct derrno_status derrno_ok(void) { return DERRNO_CODE_(DERRNO_DOMAIN_ERRNO_,
 
 struct derrno_status derrno_no_response(void) {
     return DERRNO_CODE_(DERRNO_DOMAIN_ERRNO_, DERRNO_NO_RESPONSE_);
+}
+
+struct derrno_status derrno_with_text(struct derrno_status status, const char *text, size_t len) {
+    switch (status.table_domain) {
+    case 2: derrno_dqlite_with_text_(&status, derrno_bytes_(text, len)); break;
+    case 3: derrno_sqlite_refine_(&status, derrno_bytes_(text, len)); break;
+    case 4: derrno_raft_refine_(&status, derrno_bytes_(text, len)); break;
+    default: (void)text, (void)len;
+    }
+    return status;
 }
 
 // =================================================================================================
@@ -1871,9 +1887,10 @@ size_t derrno_format(char *buf, size_t size, struct derrno_status code) {
     }
     if (code.context != 0) {
         const int32_t status = code.context + DERRNO_HTTP_STATUS_OFFSET;
+        const bool is_http =
+            DERRNO_HAS_HTTP_CONTEXTS_(code.table_domain) && status >= DERRNO_FIRST_HTTP_STATUS_;
         derrno_put_(&out, '@');
-        derrno_put_decimal_(&out,
-                            status >= DERRNO_FIRST_HTTP_STATUS_ ? status : code.context);
+        derrno_put_decimal_(&out, is_http ? status : code.context);
     }
     for (unsigned bit = 0; bit < DERRNO_COUNT_(derrno_fact_words_); bit++) {
         if ((code.facts >> bit & 1) == 0) continue;

@@ -20,7 +20,7 @@
 // This is derrno 0.1.0, errno for distributed systems. Compile derrno.c as C99 or later.
 // To regenerate the files, run this command with their directory as DIR:
 //
-//     derrno vendor dqlite --names --retry --out DIR
+//     derrno vendor dqlite --port=posix --port=windows --names --retry --out DIR
 //
 // The files contain only what the command selects. Other functions need a system or an
 // option, such as errno for derrno_from_errno(), --names for derrno_name(), or
@@ -40,53 +40,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_0796c127ac0c
+#if defined DERRNO_H && !defined DERRNO_COPY_452bc45848c8
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_0796c127ac0c
+#define DERRNO_COPY_452bc45848c8
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_0796c127ac0c
-#define derrno_sqlite_classify derrno_sqlite_classify_0796c127ac0c
-#define derrno_raft_classify derrno_raft_classify_0796c127ac0c
-#define derrno_with_text derrno_with_text_0796c127ac0c
-#define derrno_from_dqlite_node derrno_from_dqlite_node_0796c127ac0c
-#define derrno_from_dqlite_client derrno_from_dqlite_client_0796c127ac0c
-#define derrno_ok derrno_ok_0796c127ac0c
-#define derrno_no_response derrno_no_response_0796c127ac0c
-#define derrno_classify derrno_classify_0796c127ac0c
-#define derrno_lost_includes derrno_lost_includes_0796c127ac0c
-#define derrno_may_retry derrno_may_retry_0796c127ac0c
-#define derrno_domain derrno_domain_0796c127ac0c
-#define derrno_is derrno_is_0796c127ac0c
-#define derrno_version derrno_version_0796c127ac0c
-#define derrno_domain_name derrno_domain_name_0796c127ac0c
-#define derrno_kind_name derrno_kind_name_0796c127ac0c
-#define derrno_advice_name derrno_advice_name_0796c127ac0c
-#define derrno_effect_name derrno_effect_name_0796c127ac0c
-#define derrno_severity_name derrno_severity_name_0796c127ac0c
-#define derrno_origin_name derrno_origin_name_0796c127ac0c
-#define derrno_lost_name derrno_lost_name_0796c127ac0c
-#define derrno_name derrno_name_0796c127ac0c
-#define derrno_format derrno_format_0796c127ac0c
-#define derrno_doubt_message derrno_doubt_message_0796c127ac0c
-#define derrno_request_init derrno_request_init_0796c127ac0c
-#define derrno_request_outcome derrno_request_outcome_0796c127ac0c
-#define derrno_request_doubt derrno_request_doubt_0796c127ac0c
-#define derrno_request_stop_reason derrno_request_stop_reason_0796c127ac0c
-#define derrno_request_attempts derrno_request_attempts_0796c127ac0c
-#define derrno_request_lost derrno_request_lost_0796c127ac0c
-#define derrno_request_lost_leader derrno_request_lost_leader_0796c127ac0c
-#define derrno_request_missing_facts derrno_request_missing_facts_0796c127ac0c
-#define derrno_request_poll derrno_request_poll_0796c127ac0c
-#define derrno_request_report_success derrno_request_report_success_0796c127ac0c
-#define derrno_request_report_failure derrno_request_report_failure_0796c127ac0c
-#define derrno_request_report_verification derrno_request_report_verification_0796c127ac0c
-#define derrno_request_report_misuse derrno_request_report_misuse_0796c127ac0c
-#define derrno_request_cancel derrno_request_cancel_0796c127ac0c
+#define derrno_dqlite_classify derrno_dqlite_classify_452bc45848c8
+#define derrno_sqlite_classify derrno_sqlite_classify_452bc45848c8
+#define derrno_raft_classify derrno_raft_classify_452bc45848c8
+#define derrno_from_dqlite_node derrno_from_dqlite_node_452bc45848c8
+#define derrno_from_dqlite_client derrno_from_dqlite_client_452bc45848c8
+#define derrno_ok derrno_ok_452bc45848c8
+#define derrno_no_response derrno_no_response_452bc45848c8
+#define derrno_with_text derrno_with_text_452bc45848c8
+#define derrno_classify derrno_classify_452bc45848c8
+#define derrno_lost_includes derrno_lost_includes_452bc45848c8
+#define derrno_may_retry derrno_may_retry_452bc45848c8
+#define derrno_domain derrno_domain_452bc45848c8
+#define derrno_is derrno_is_452bc45848c8
+#define derrno_version derrno_version_452bc45848c8
+#define derrno_domain_name derrno_domain_name_452bc45848c8
+#define derrno_kind_name derrno_kind_name_452bc45848c8
+#define derrno_advice_name derrno_advice_name_452bc45848c8
+#define derrno_effect_name derrno_effect_name_452bc45848c8
+#define derrno_severity_name derrno_severity_name_452bc45848c8
+#define derrno_origin_name derrno_origin_name_452bc45848c8
+#define derrno_lost_name derrno_lost_name_452bc45848c8
+#define derrno_name derrno_name_452bc45848c8
+#define derrno_format derrno_format_452bc45848c8
+#define derrno_doubt_message derrno_doubt_message_452bc45848c8
+#define derrno_request_init derrno_request_init_452bc45848c8
+#define derrno_request_outcome derrno_request_outcome_452bc45848c8
+#define derrno_request_doubt derrno_request_doubt_452bc45848c8
+#define derrno_request_stop_reason derrno_request_stop_reason_452bc45848c8
+#define derrno_request_attempts derrno_request_attempts_452bc45848c8
+#define derrno_request_lost derrno_request_lost_452bc45848c8
+#define derrno_request_lost_leader derrno_request_lost_leader_452bc45848c8
+#define derrno_request_missing_facts derrno_request_missing_facts_452bc45848c8
+#define derrno_request_poll derrno_request_poll_452bc45848c8
+#define derrno_request_report_success derrno_request_report_success_452bc45848c8
+#define derrno_request_report_failure derrno_request_report_failure_452bc45848c8
+#define derrno_request_report_verification derrno_request_report_verification_452bc45848c8
+#define derrno_request_report_misuse derrno_request_report_misuse_452bc45848c8
+#define derrno_request_cancel derrno_request_cancel_452bc45848c8
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -116,7 +116,9 @@
 #define DERRNO_DOMAIN_ERRNO_ 17
 #define DERRNO_NO_RESPONSE_ 1100
 
-// A context is one byte, so an HTTP error status is stored with an offset.
+// JetStream and Fauna store an HTTP error status as the context, with an offset so that it fits in
+// one byte. Their other contexts end at 55. In any other domain, a context is stored unchanged.
+#define DERRNO_HAS_HTTP_CONTEXTS_(domain) ((domain) == 6 || (domain) == 10)
 #define DERRNO_HTTP_STATUS_OFFSET 344
 #define DERRNO_FIRST_HTTP_STATUS_ 400
 
@@ -274,8 +276,8 @@ struct derrno_status {
     // The table that describes the status. This is not always the domain of its code, which
     // derrno_domain() returns.
     uint8_t table_domain;
-    // Set by the adapters, or by derrno_with_context(). 0 means no context, and an HTTP status is
-    // stored minus DERRNO_HTTP_STATUS_OFFSET.
+    // Set by the adapters, or by derrno_with_context(). 0 means no context. JetStream and Fauna
+    // store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET.
     uint8_t context;
     // Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
     uint16_t facts;
@@ -314,6 +316,10 @@ DERRNO_API_ bool derrno_is(struct derrno_status status, uint8_t domain, int32_t 
 // Only a message that begins with the server's own fixed wording for this code has any effect, so
 // user data that the server quotes cannot. Case is ignored. For any other message, the result is
 // `status`.
+//
+// dqlite is the exception, because the number in its FAILURE response may be a column count. A
+// status in DERRNO_DOMAIN_DQLITE without a context is taken for such a response, and follows the
+// rule that derrno_from_dqlite_client() describes.
 //
 // `text` is NULL or points to `len` bytes.
 DERRNO_API_ struct derrno_status derrno_with_text(struct derrno_status status, const char *text, size_t len);
@@ -381,6 +387,9 @@ extern "C" {
 // Creates a status from a domain and a native error number. Prefer an adapter if one exists for
 // your client library. For (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because
 // errno is often 0 after a timeout. Use derrno_from_errno() for errno values.
+//
+// For a response from dqlite, use derrno_from_dqlite_client(). A number that looks like SQLITE_BUSY
+// may be the column count of a write that was stored.
 static inline struct derrno_status derrno_from_native(uint8_t domain, int32_t native) {
     const bool no_response = domain == DERRNO_DOMAIN_ERRNO_ && native == 0;
     const struct derrno_status status = {domain, 0, 0, no_response ? DERRNO_NO_RESPONSE_ : native};
@@ -433,12 +442,15 @@ static inline struct derrno_status derrno_with_context(struct derrno_status stat
     return status;
 }
 
-// Returns the context of a domain whose number follows the `@` in a formatted status, which may be
-// an HTTP status from 400 to 599. A number that no context can have results in no context. Programs
-// rarely need this: adapters set the context, and each system's header names its contexts.
+// Returns the context of a domain whose number follows the `@` in a formatted status. That is a
+// number from 1 to 255 or, for JetStream and Fauna, one from 1 to 55 or an HTTP status from 400 to
+// 599. Any other number results in no context. Programs rarely need this: adapters set the context,
+// and each system's header names its contexts.
 static inline struct derrno_context derrno_context_of(uint8_t domain, int32_t number) {
     struct derrno_context context = {domain, 0};
-    if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
+    if (!DERRNO_HAS_HTTP_CONTEXTS_(domain)) {
+        if (number > 0 && number <= 0xff) context.number = DERRNO_CAST(uint8_t, number);
+    } else if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
         context.number = DERRNO_CAST(uint8_t, number - DERRNO_HTTP_STATUS_OFFSET);
     } else if (number > 0 && number < DERRNO_FIRST_HTTP_STATUS_ - DERRNO_HTTP_STATUS_OFFSET) {
         context.number = DERRNO_CAST(uint8_t, number);
@@ -803,6 +815,8 @@ DERRNO_API_ derrno_verdict derrno_raft_classify(int32_t native);
 // derrno_no_response(). The result is also derrno_no_response() if `rv` is 1 but `message` is NULL
 // or `failure_code` is 0 (except for the server's "empty statement" error).
 //
+// With a client of your own, pass 1 and the code and message of the FAILURE response.
+//
 // Clear `errcode` before each request, as above. The client also returns 1 when the connection
 // breaks in the middle of a response, in which case the previous FAILURE's code and message are
 // left in place.
@@ -837,11 +851,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_0796c127ac0c(rv, failure_code, message) \
+#define derrno_from_dqlite_client_452bc45848c8(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_0796c127ac0c)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_452bc45848c8)(derrno_rv_, failure_code, message); \
     })
 #endif
 
@@ -985,9 +999,6 @@ DERRNO_API_ uint16_t derrno_request_missing_facts(const struct derrno_request *r
 //                           tick. Waking early is harmless, because the caller checks the clock.
 //     DERRNO_RANDOM()       A random number for jitter; 15 bits are enough. It should be cheap and
 //                           differ between devices.
-//     DERRNO_LOCK()         Enters a critical section, and returns a uint32_t for DERRNO_UNLOCK().
-//     DERRNO_UNLOCK(state)  Leaves the critical section. derrno never sleeps or runs a callback
-//                           while it holds the lock.
 //
 // On POSIX and Windows, any macro that you leave undefined gets a default implementation. All
 // source files that share a journal must use the same clock and the same lock.
@@ -996,10 +1007,33 @@ DERRNO_API_ uint16_t derrno_request_missing_facts(const struct derrno_request *r
 #if __STDC_HOSTED__ && !(defined DERRNO_NOW_MS && defined DERRNO_SLEEP_MS && \
                          defined DERRNO_RANDOM && defined DERRNO_LOCK)
 #if defined _WIN32
-// To support this platform, add --port=windows.
+// =================================================================================================
+// The default port on Windows.
+#define DERRNO_PORT_WINDOWS_H
+
+#define DERRNO_OS_PORT_
+
+// Declared here because <windows.h> would add thousands of macros to the application, and must be
+// included after <winsock2.h>.
+#ifdef __cplusplus
+extern "C" {
+#endif
+__declspec(dllimport) unsigned long __stdcall GetTickCount(void);
+__declspec(dllimport) unsigned long __stdcall GetCurrentThreadId(void);
+__declspec(dllimport) void __stdcall Sleep(unsigned long);
+#ifdef __cplusplus
+}
+#endif
+
+static inline uint32_t derrno_os_now_ms_(void) { return GetTickCount(); }
+static inline uint32_t derrno_os_entropy_(void) {
+    return GetTickCount() ^ GetCurrentThreadId() << 16;
+}
+static inline void derrno_os_sleep_ms_(uint32_t ms) { Sleep(ms); }
+
 #elif defined __unix__ || defined __APPLE__
 // =================================================================================================
-// The default port on POSIX systems. It requires GCC, Clang or a compatible compiler.
+// The default port on POSIX systems. Its lock requires GCC, Clang or a compatible compiler.
 #define DERRNO_PORT_POSIX_H
 
 #include <poll.h>
@@ -1018,9 +1052,11 @@ int clock_gettime(int, struct timespec *) __asm__(
 #else
 int clock_gettime(int, struct timespec *);
 #endif
-#else
-#error "derrno needs CLOCK_MONOTONIC: compile with -D_POSIX_C_SOURCE=200809L"
 #endif
+
+// On other systems, a strict mode has no port unless you add -D_POSIX_C_SOURCE=200809L.
+#ifdef DERRNO_OS_CLOCK_
+#define DERRNO_OS_PORT_
 
 static inline struct timespec derrno_os_clock_(void) {
     struct timespec now;
@@ -1044,23 +1080,12 @@ static inline void derrno_os_sleep_ms_(uint32_t ms) {
     poll(&none, 0, ms > INT32_MAX ? INT32_MAX : DERRNO_CAST(int, ms));
 }
 
-static inline uint32_t derrno_os_load_(const uint32_t *word) {
-    return __atomic_load_n(word, __ATOMIC_RELAXED);
-}
-static inline void derrno_os_store_(uint32_t *word, uint32_t value) {
-    __atomic_store_n(word, value, __ATOMIC_RELEASE);
-}
-static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
-    return __atomic_exchange_n(word, value, __ATOMIC_ACQUIRE);
-}
-
-// Marks a variable that is defined in every source file and merged by the linker.
-#define DERRNO_OS_SINGLETON_ __attribute__((weak, visibility("hidden")))
+#endif // DERRNO_OS_CLOCK_
 
 #endif
 #endif
 
-#ifdef DERRNO_OS_SINGLETON_
+#ifdef DERRNO_OS_PORT_
 // =================================================================================================
 // The part of the POSIX and Windows ports that builds on their derrno_os_ functions.
 #define DERRNO_PORT_HOSTED_H
@@ -1089,37 +1114,13 @@ static inline uint32_t derrno_hosted_random_(void) {
 #define DERRNO_RANDOM() derrno_hosted_random_()
 #endif
 
-#ifndef DERRNO_LOCK
-// Each executable or shared library has one global lock, which is not async-signal-safe.
-#ifdef __cplusplus
-extern "C" {
-#endif
-extern DERRNO_OS_SINGLETON_ uint32_t derrno_hosted_lock_word_;
-DERRNO_OS_SINGLETON_ uint32_t derrno_hosted_lock_word_ = 0;
-#ifdef __cplusplus
-}
 #endif
 
-// The lock is only held briefly, so this spins 200 times before it starts to sleep.
-static inline uint32_t derrno_hosted_lock_(void) {
-    uint32_t *const lock = &derrno_hosted_lock_word_;
-    int spins = 200;
-    while (derrno_os_load_(lock) != 0 || derrno_os_exchange_(lock, 1) != 0) {
-        if (spins > 0) {
-            spins--;
-        } else {
-            derrno_os_sleep_ms_(1);
-        }
-    }
-    return 0;
-}
-
-#define DERRNO_LOCK() derrno_hosted_lock_()
-#define DERRNO_UNLOCK(state) derrno_os_store_(&derrno_hosted_lock_word_, state)
-#endif
-
-#endif
-
+// Without a port, this header has everything but the retry loop.
+#if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || !defined DERRNO_RANDOM
+#define DERRNO_RETRY(...) DERRNO_RETRY_WITH()
+#define DERRNO_RETRY_WITH(...) while (derrno_has_no_port_for_this_platform_see_DERRNO_NOW_MS)
+#else
 // =================================================================================================
 // A retry loop that resends a write only when it is safe to do so, and reports whether the write
 // was applied.
@@ -1147,10 +1148,6 @@ static inline uint32_t derrno_hosted_lock_(void) {
 // DERRNO_NOW_MS() and related macros. Only one thread at a time may use a struct derrno_retry. No
 // pointer argument may be NULL unless its description says so.
 #define DERRNO_RETRY_H
-
-#if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || !defined DERRNO_RANDOM
-#error "derrno has no port for this platform: vendor one with --port and include it"
-#endif
 
 // Whether a request was applied. Always compare an outcome with one of these constants, because
 // none of them is zero. Each has the number of the effect that means the same.
@@ -1639,4 +1636,5 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
     return derrno_result_format(buffer, size, derrno_retry_result(retry));
 }
 
+#endif // the retry loop
 #endif // DERRNO_INLINE_H

@@ -7,7 +7,7 @@ dist-c:
 	rm -rf $(DIST_C) && mkdir -p $(DIST_C)
 	for choice in dqlite 'nats --client nats' 'zookeeper --client zookeeper' fluss fauna; do \
 		name=derrno-$(VERSION)-c-$${choice%% *} && \
-		$(VENDOR) $$choice --names --retry --out $(DIST_C)/$$name && \
+		$(VENDOR) $$choice --names --retry --port posix,windows --out $(DIST_C)/$$name && \
 		tar -C $(DIST_C) -czf $(DIST_C)/$$name.tar.gz $$name || exit; \
 	done
 

@@ -12,9 +12,11 @@
 //                           tick. Waking early is harmless, because the caller checks the clock.
 //     DERRNO_RANDOM()       A random number for jitter; 15 bits are enough. It should be cheap and
 //                           differ between devices.
+// vendor: if split
 //     DERRNO_LOCK()         Enters a critical section, and returns a uint32_t for DERRNO_UNLOCK().
 //     DERRNO_UNLOCK(state)  Leaves the critical section. derrno never sleeps or runs a callback
 //                           while it holds the lock.
+// vendor: end
 //
 // On POSIX and Windows, any macro that you leave undefined gets a default implementation. All
 // source files that share a journal must use the same clock and the same lock.

@@ -28,6 +28,7 @@ static inline uint32_t derrno_hosted_random_(void) {
 #define DERRNO_RANDOM() derrno_hosted_random_()
 #endif
 
+// vendor: if split
 #ifndef DERRNO_LOCK
 // Each executable or shared library has one global lock, which is not async-signal-safe.
 #ifdef __cplusplus
@@ -56,5 +57,6 @@ static inline uint32_t derrno_hosted_lock_(void) {
 #define DERRNO_LOCK() derrno_hosted_lock_()
 #define DERRNO_UNLOCK(state) derrno_os_store_(&derrno_hosted_lock_word_, state)
 #endif
+// vendor: end
 
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The default port on POSIX systems. It requires GCC, Clang or a compatible compiler.
+// The default port on POSIX systems. Its lock requires GCC, Clang or a compatible compiler.
 #ifndef DERRNO_PORT_POSIX_H
 #define DERRNO_PORT_POSIX_H
 
@@ -21,9 +21,11 @@ int clock_gettime(int, struct timespec *) __asm__(
 #else
 int clock_gettime(int, struct timespec *);
 #endif
-#else
-#error "derrno needs CLOCK_MONOTONIC: compile with -D_POSIX_C_SOURCE=200809L"
 #endif
+
+// On other systems, a strict mode has no port unless you add -D_POSIX_C_SOURCE=200809L.
+#ifdef DERRNO_OS_CLOCK_
+#define DERRNO_OS_PORT_
 
 static inline struct timespec derrno_os_clock_(void) {
     struct timespec now;
@@ -47,6 +49,7 @@ static inline void derrno_os_sleep_ms_(uint32_t ms) {
     poll(&none, 0, ms > INT32_MAX ? INT32_MAX : DERRNO_CAST(int, ms));
 }
 
+// vendor: if split
 static inline uint32_t derrno_os_load_(const uint32_t *word) {
     return __atomic_load_n(word, __ATOMIC_RELAXED);
 }
@@ -59,7 +62,9 @@ static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
 
 // Marks a variable that is defined in every source file and merged by the linker.
 #define DERRNO_OS_SINGLETON_ __attribute__((weak, visibility("hidden")))
+// vendor: end
 
 #include <derrno/port/hosted.h>
+#endif // DERRNO_OS_CLOCK_
 
 #endif

@@ -6,6 +6,8 @@
 
 #include <derrno.h>
 
+#define DERRNO_OS_PORT_
+
 // Declared here because <windows.h> would add thousands of macros to the application, and must be
 // included after <winsock2.h>.
 #ifdef __cplusplus
@@ -14,9 +16,11 @@ extern "C" {
 __declspec(dllimport) unsigned long __stdcall GetTickCount(void);
 __declspec(dllimport) unsigned long __stdcall GetCurrentThreadId(void);
 __declspec(dllimport) void __stdcall Sleep(unsigned long);
+// vendor: if split
 #ifndef __GNUC__
 long _InterlockedExchange(long volatile *, long);
 #endif
+// vendor: end
 #ifdef __cplusplus
 }
 #endif
@@ -27,6 +31,7 @@ static inline uint32_t derrno_os_entropy_(void) {
 }
 static inline void derrno_os_sleep_ms_(uint32_t ms) { Sleep(ms); }
 
+// vendor: if split
 #ifdef __GNUC__
 static inline uint32_t derrno_os_load_(const uint32_t *word) {
     return __atomic_load_n(word, __ATOMIC_RELAXED);
@@ -49,6 +54,7 @@ static inline void derrno_os_store_(uint32_t *word, uint32_t value) {
 
 // Marks a variable that is defined in every source file and merged by the linker.
 #define DERRNO_OS_SINGLETON_ __declspec(selectany)
+// vendor: end
 
 #include <derrno/port/hosted.h>
 

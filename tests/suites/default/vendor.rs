@@ -276,7 +276,10 @@ fn the_default_copy_is_two_self_contained_files() {
 /// The generator writes the committed copy from the data files, and the tool from compiled tables.
 #[test]
 fn the_committed_copy_is_what_the_tool_writes() {
-    let copy = vendor_exactly(&scratch("vendor-committed"), "dqlite --names --retry");
+    let copy = vendor_exactly(
+        &scratch("vendor-committed"),
+        "dqlite --port=posix --port=windows --names --retry",
+    );
     for name in ["derrno.h", "derrno.c"] {
         let written = fs::read_to_string(copy.join(name)).expect(name);
         let is_same = written == read(&format!("ffi/amalgamation/{name}"));

@@ -173,4 +173,75 @@ fn c_and_cpp_tests_pass_on_windows() {
         "done after 3 attempts\n",
         "the Windows port"
     );
+
+    let mut gcc = with_two_files("x86_64-w64-mingw32-gcc -std=c99 -Wpedantic", out);
+    // The copy's one header stands in for the library's.
+    let headers = ["derrno/dqlite.h", "derrno/retry.h"].map(|name| (name, "#include <derrno.h>\n"));
+    write(out, &headers);
+    run(gcc
+        .args(["-I.", "-o", "copy.exe"])
+        .arg(root("tests/programs/c/retry_size.c")));
+    assert_eq!(
+        windows.output(&out.join("copy.exe")),
+        "done after 3 attempts\n"
+    );
+}
+
+/// Returns a command that compiles the committed `derrno.c`, to which the caller adds a program.
+fn with_two_files(compiler: &str, out: &Path) -> Command {
+    let mut words = compiler.split(' ');
+    let mut command = Command::new(words.next().expect("a program"));
+    command
+        .current_dir(out)
+        .args(words)
+        .args(["-Wall", "-Wextra", "-Werror", "-I"]);
+    command.args(["ffi/amalgamation", "ffi/amalgamation/derrno.c"].map(root));
+    command
+}
+
+#[test]
+fn the_two_files_compile_anywhere_and_only_the_loop_needs_a_port() {
+    let out = scratch("two-files");
+    let lookup = "#include \"derrno.h\"\nint main(void) {\n\
+                  const struct derrno_status status = derrno_from_dqlite_client(1, 5, \"id\");\n\
+                  return !derrno_in_doubt(derrno_classify(status));\n}\n";
+    let retry = "#include \"derrno.h\"\nvoid send(struct derrno_retry *retry) {\n\
+                 DERRNO_RETRY(retry, .operation = DERRNO_OP_READ) break;\n}\n";
+    write(&out, &[("lookup.c", lookup), ("retry.c", retry)]);
+    let arm = "arm-none-eabi-gcc -std=c99 -Wpedantic --specs=nosys.specs";
+    for (compiler, runs_here) in [
+        (arm, false),
+        ("x86_64-w64-mingw32-gcc -std=c99 -Wpedantic", false),
+        // A 16-bit `int`.
+        (
+            "clang --target=msp430 -std=c99 -ffreestanding -fsyntax-only",
+            false,
+        ),
+        // A Unix on which strict C99 hides the clock.
+        ("gcc -std=c99 -Wpedantic -U__linux__", true),
+        // A compiler without GCC's extensions.
+        ("tcc", true),
+        ("clang++ -xc++ -std=c++17", true),
+    ] {
+        run(with_two_files(compiler, &out).arg("lookup.c"));
+        if runs_here {
+            run(&mut Command::new(out.join("a.out")));
+        }
+    }
+
+    let mut gcc = with_two_files(arm, &out);
+    let output = gcc
+        .args(["-fsyntax-only", "retry.c"])
+        .output()
+        .expect("the compiler runs");
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(
+        !output.status.success() && errors.contains("no_port"),
+        "{errors}"
+    );
+    run(gcc.args([
+        "-DDERRNO_NOW_MS()=0",
+        "-DDERRNO_SLEEP_MS(ms)=(void)ms",
+        "-DDERRNO_RANDOM()=0",
+    ]));
 }

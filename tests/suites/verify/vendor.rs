@@ -163,6 +163,11 @@ fn a_copy_compiles_without_warnings_in_every_standard() {
                 .args(files));
         }
     }
+    // derrno.c uses compound literals and designated initializers, which C++ has as extensions.
+    for directory in [&copy, &logger] {
+        let flags = ["-xc++", "-std=c++17", "-Wno-pedantic", "-fsyntax-only"];
+        run(compiler("clang++", directory).args(flags).arg("derrno.c"));
+    }
 }
 
 #[test]

@@ -18,6 +18,7 @@ pub(crate) fn files(
     sources.extend(headers.map(|(path, text)| (path.as_str(), text.as_str())));
     let options = Options {
         systems: vec!["dqlite".to_owned()],
+        ports: vec!["posix".to_owned(), "windows".to_owned()],
         names: true,
         retry: true,
         ..Options::default()
