@@ -181,6 +181,7 @@ impl Status {
     }
 
     /// Sets the context to an HTTP status from 400 to 599, and removes it for any other number.
+    /// Only JetStream and Fauna have such contexts; in any other domain, this removes the context.
     #[must_use]
     pub const fn with_http_status(self, http_status: u16) -> Status {
         self.with_context_number(match http_status {
