@@ -37,7 +37,7 @@
 // This header and the systems' headers are stable: their numbers, types and functions never change.
 // A minor release may correct a verdict, and CHANGELOG.md lists such changes. Names that end in `_`
 // are internal. The retry loop, the ready-made calls and the logger may change in a minor release
-// before 1.0; a program that uses them either keeps working with a newer library or fails to link.
+// before 1.0, but a compiled program keeps working with every newer library of the same soname.
 // vendor: end
 #ifndef DERRNO_H
 #define DERRNO_H
@@ -49,8 +49,8 @@
 #define DERRNO_VERSION "0.1.0"
 
 // vendor: if library
-// Internal: the symbol of a function that only derrno's own headers call. The number increases when
-// any of them changes, so that a program that was built with other headers fails to link.
+// Internal: the symbol of a function that only derrno's own headers call. If any of them changes,
+// the soname changes, and so does this number, which keeps mismatched objects from linking.
 #define DERRNO_INTERNAL_(name) name##_internal1
 // vendor: end
 
@@ -61,7 +61,9 @@
 #define DERRNO_DOMAIN_ERRNO_ 17
 #define DERRNO_NO_RESPONSE_ 1100
 
-// A context is one byte, so an HTTP error status is stored with an offset.
+// JetStream and Fauna store an HTTP error status as the context, with an offset so that it fits in
+// one byte. Their other contexts end at 55. In any other domain, a context is stored unchanged.
+#define DERRNO_HAS_HTTP_CONTEXTS_(domain) ((domain) == 6 || (domain) == 10)
 #define DERRNO_HTTP_STATUS_OFFSET 344
 #define DERRNO_FIRST_HTTP_STATUS_ 400
 
@@ -247,8 +249,8 @@ struct derrno_status {
     // The table that describes the status. This is not always the domain of its code, which
     // derrno_domain() returns.
     uint8_t table_domain;
-    // Set by the adapters, or by derrno_with_context(). 0 means no context, and an HTTP status is
-    // stored minus DERRNO_HTTP_STATUS_OFFSET.
+    // Set by the adapters, or by derrno_with_context(). 0 means no context. JetStream and Fauna
+    // store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET.
     uint8_t context;
     // Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
     uint16_t facts;
@@ -333,6 +335,10 @@ bool derrno_is(struct derrno_status status, uint8_t domain, int32_t native);
 // Only a message that begins with the server's own fixed wording for this code has any effect, so
 // user data that the server quotes cannot. Case is ignored. For any other message, the result is
 // `status`.
+//
+// dqlite is the exception, because the number in its FAILURE response may be a column count. A
+// status in DERRNO_DOMAIN_DQLITE without a context is taken for such a response, and follows the
+// rule that derrno_from_dqlite_client() describes.
 //
 // `text` is NULL or points to `len` bytes.
 struct derrno_status derrno_with_text(struct derrno_status status, const char *text, size_t len);
@@ -450,6 +456,9 @@ extern "C" {
 // Creates a status from a domain and a native error number. Prefer an adapter if one exists for
 // your client library. For (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because
 // errno is often 0 after a timeout. Use derrno_from_errno() for errno values.
+//
+// For a response from dqlite, use derrno_from_dqlite_client(). A number that looks like SQLITE_BUSY
+// may be the column count of a write that was stored.
 static inline struct derrno_status derrno_from_native(uint8_t domain, int32_t native) {
     const bool no_response = domain == DERRNO_DOMAIN_ERRNO_ && native == 0;
     const struct derrno_status status = {domain, 0, 0, no_response ? DERRNO_NO_RESPONSE_ : native};
@@ -502,12 +511,15 @@ static inline struct derrno_status derrno_with_context(struct derrno_status stat
     return status;
 }
 
-// Returns the context of a domain whose number follows the `@` in a formatted status, which may be
-// an HTTP status from 400 to 599. A number that no context can have results in no context. Programs
-// rarely need this: adapters set the context, and each system's header names its contexts.
+// Returns the context of a domain whose number follows the `@` in a formatted status. That is a
+// number from 1 to 255 or, for JetStream and Fauna, one from 1 to 55 or an HTTP status from 400 to
+// 599. Any other number results in no context. Programs rarely need this: adapters set the context,
+// and each system's header names its contexts.
 static inline struct derrno_context derrno_context_of(uint8_t domain, int32_t number) {
     struct derrno_context context = {domain, 0};
-    if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
+    if (!DERRNO_HAS_HTTP_CONTEXTS_(domain)) {
+        if (number > 0 && number <= 0xff) context.number = DERRNO_CAST(uint8_t, number);
+    } else if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
         context.number = DERRNO_CAST(uint8_t, number - DERRNO_HTTP_STATUS_OFFSET);
     } else if (number > 0 && number < DERRNO_FIRST_HTTP_STATUS_ - DERRNO_HTTP_STATUS_OFFSET) {
         context.number = DERRNO_CAST(uint8_t, number);

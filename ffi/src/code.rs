@@ -40,8 +40,8 @@ pub struct derrno_status {
     /// The table that describes the status. This is not always the domain of its code, which
     /// derrno_domain() returns.
     pub table_domain: u8,
-    /// Set by the adapters, or by derrno_with_context(). 0 means no context, and an HTTP status is
-    /// stored minus DERRNO_HTTP_STATUS_OFFSET.
+    /// Set by the adapters, or by derrno_with_context(). 0 means no context. JetStream and Fauna
+    /// store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET.
     pub context: u8,
     /// Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
     pub facts: u16,
@@ -138,6 +138,10 @@ pub extern "C" fn derrno_is(status: derrno_status, domain: u8, native: i32) -> b
 /// Only a message that begins with the server's own fixed wording for this code has any effect, so
 /// user data that the server quotes cannot. Case is ignored. For any other message, the result is
 /// `status`.
+///
+/// dqlite is the exception, because the number in its FAILURE response may be a column count. A
+/// status in DERRNO_DOMAIN_DQLITE without a context is taken for such a response, and follows the
+/// rule that derrno_from_dqlite_client() describes.
 ///
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]

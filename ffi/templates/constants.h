@@ -1,8 +1,8 @@
 #define DERRNO_VERSION "@VERSION@"
 
 // vendor: if library
-// Internal: the symbol of a function that only derrno's own headers call. The number increases when
-// any of them changes, so that a program that was built with other headers fails to link.
+// Internal: the symbol of a function that only derrno's own headers call. If any of them changes,
+// the soname changes, and so does this number, which keeps mismatched objects from linking.
 #define DERRNO_INTERNAL_(name) name##_internal1
 // vendor: end
 
@@ -13,7 +13,9 @@
 #define DERRNO_DOMAIN_ERRNO_ @DOMAIN@
 #define DERRNO_NO_RESPONSE_ @NO_RESPONSE@
 
-// A context is one byte, so an HTTP error status is stored with an offset.
+// JetStream and Fauna store an HTTP error status as the context, with an offset so that it fits in
+// one byte. Their other contexts end at 55. In any other domain, a context is stored unchanged.
+#define DERRNO_HAS_HTTP_CONTEXTS_(domain) (@IS_HTTP_DOMAIN@)
 #define DERRNO_HTTP_STATUS_OFFSET @OFFSET@
 #define DERRNO_FIRST_HTTP_STATUS_ @FIRST_STATUS@
 

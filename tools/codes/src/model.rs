@@ -32,6 +32,8 @@ pub struct Domain {
     pub text_identifies_code: bool,
     /// Whether a code's context is the HTTP-like status that accompanies the code.
     pub status_is_context: bool,
+    /// Whether the codes are results of local calls, which no client resends.
+    pub is_local: bool,
     /// The verdicts for numbers that have no row. The first rule that applies wins; the default is
     /// `unknown`.
     pub unlisted: &'static [Unlisted],
@@ -60,11 +62,28 @@ impl Domain {
             classes: "",
             contexts: &[],
             text_identifies_code: false,
-            status_is_context: false,
+            status_is_context: derrno::internal::has_http_contexts(derrno::Domain::new(number)),
+            is_local: false,
             unlisted: &[],
             span: RangeInclusive::new(1, 0),
             primary_mask: -1,
             ranges: &[],
+        }
+    }
+
+    /// Returns the byte in which a status stores a context, or 0 if the domain cannot have it.
+    #[must_use]
+    pub const fn context_byte(&self, context: u16) -> u8 {
+        derrno::internal::context_byte(derrno::Domain::new(self.number), context)
+    }
+
+    /// Describes the numbers that the domain's contexts can have, for error messages.
+    #[must_use]
+    pub const fn context_range(&self) -> &'static str {
+        if self.status_is_context {
+            "1 to 55, or an HTTP status from 400 to 599"
+        } else {
+            "1 to 255"
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno::internal::{context_byte, http_fallback};
+use derrno::internal::http_fallback;
 use derrno::{Effect, Kind, Origin, Verdict};
 use derrno_codes::{Context, Definition, Domain, Mentions, Range, RowDecl, Space, Unlisted, csv};
 use serde::Deserialize;
@@ -31,7 +31,7 @@ struct Settings {
     origin: Option<String>,
     classes: Option<String>,
     #[serde(default)]
-    status_is_context: bool,
+    local: bool,
     #[serde(default)]
     text_identifies_code: bool,
     #[serde(default)]
@@ -211,14 +211,17 @@ fn configure(
     let mut contexts: Vec<Context> = Vec::new();
     for entry in settings.context {
         let (offset, entry) = (entry.span().start, entry.into_inner());
-        if context_byte(entry.number) == 0
+        if definition.context_byte(entry.number) == 0
             || contexts
                 .iter()
                 .any(|other| other.number == entry.number || other.name == entry.name)
         {
             report(
                 offset,
-                "a context must have a unique name and a unique number from 1 to 55".to_owned(),
+                format!(
+                    "a context must have a unique name and a unique number from {}",
+                    definition.context_range()
+                ),
             );
         }
         contexts.push(Context {
@@ -270,7 +273,7 @@ fn configure(
         classes: settings.classes.unwrap_or_default().leak(),
         contexts: contexts.leak(),
         text_identifies_code: settings.text_identifies_code || space == Space::Names,
-        status_is_context: settings.status_is_context,
+        is_local: settings.local,
         span: settings
             .span
             .map_or(old.span.clone(), |[low, high]| low..=high),
