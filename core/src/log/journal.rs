@@ -11,11 +11,12 @@ mod tests;
 use memory::{
     ARGS, BOOTS, CHECK, COUNT_SHIFT, Checksum, ENTRIES, IMAGE, KEY, LAST_TIME, LENGTH, LEVEL_BITS,
     MAGIC, META, ORDER_SHIFT, PLACE, SITE, TALLY, TIME, VERSION, Word, code_of, copy, is_fatal,
-    key_of, level, place_of,
+    level, place_of,
 };
 pub use memory::{Header, MAX_SLOTS, Memory, Slot};
 
 use super::args::{Args, PackedArgs};
+use super::key::key_of;
 use super::record::{EACH_ARG, Firmware, Record};
 use super::{boot, keep_branch};
 use crate::status::Status;

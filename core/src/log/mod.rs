@@ -45,6 +45,7 @@ mod entry;
 pub(crate) mod fields;
 mod frame;
 mod journal;
+mod key;
 #[cfg(feature = "logger")]
 mod logger;
 #[cfg(feature = "logger")]

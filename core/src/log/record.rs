@@ -3,8 +3,8 @@
 use super::args::{Args, MAX_ARGS};
 use super::backtrace::{Backtrace, MAX_BACKTRACE};
 use super::boot::{self, PIECE};
-use super::journal::memory::piece_site;
 use super::keep_branch;
+use super::key::piece_site;
 use crate::domain::Domain;
 use crate::status::Status;
 

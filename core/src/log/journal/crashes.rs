@@ -2,12 +2,13 @@
 
 use super::memory::{
     ARGS, CHECK, CRASH, ENTRIES, FATAL, KEY, LENGTH, LEVEL_BITS, LEVEL_MASK, META, ORDER_SHIFT,
-    TIME, TRACES, piece_site,
+    TIME, TRACES,
 };
 use super::{Event, RawJournal};
 use crate::log::args::{Args, MAX_ARGS};
 use crate::log::backtrace::MAX_BACKTRACE;
 use crate::log::boot::{self, MAX_PIECES, PIECE};
+use crate::log::key::piece_site;
 use crate::vocabulary::Severity;
 
 /// Pads a message that was cut off. UTF-8 never contains this byte.

@@ -1,10 +1,11 @@
 //! Keeps each wall-clock record for as long as it dates another record.
 
 use super::memory::{
-    BOOTS, DATE, INFO, KEY, LEVEL_MASK, META, ORDER_SHIFT, PLACE, Slot, key_of, level, place_of,
+    BOOTS, DATE, INFO, KEY, LEVEL_MASK, META, ORDER_SHIFT, PLACE, Slot, level, place_of,
 };
 use super::{Event, RawJournal};
 use crate::log::boot;
+use crate::log::key::key_of;
 use crate::vocabulary::Severity;
 
 impl RawJournal<'_> {

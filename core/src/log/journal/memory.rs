@@ -2,7 +2,8 @@
 
 use core::sync::atomic::{AtomicU32, Ordering, compiler_fence};
 
-use crate::log::args::{MAX_ARGS, PackedArgs};
+use crate::log::args::MAX_ARGS;
+use crate::log::key::MULTIPLIER;
 use crate::log::record::Firmware;
 use crate::status::Status;
 use crate::vocabulary::Severity;
@@ -15,9 +16,6 @@ pub const MAX_SLOTS: usize = 255;
 pub(in crate::log) const FORMAT: u8 = 1;
 pub(in crate::log) const MAGIC: [u32; 2] =
     [0x6e72_7200 | FORMAT as u32, 0x9a4c_3100 | FORMAT as u32];
-
-/// A prime near 2^32 divided by the golden ratio, which spreads nearby addresses over all bits.
-const MULTIPLIER: u32 = 0x9e37_79b1;
 
 /// The fields of a slot's `meta` word: the level, then the types of the arguments, then the
 /// event's ordinal.
@@ -373,21 +371,6 @@ pub(super) fn copy(to: &[Word], from: &[Word]) {
     for (to, from) in to.iter().zip(from) {
         to.set(from.get());
     }
-}
-
-/// Converts a native code to a slot's key, or a key back to the native code.
-#[inline]
-pub(super) fn key_of(place: u32, native: u32, site: u32) -> u32 {
-    // The search for a repeated event compares only this word. XOR is its own inverse, so the
-    // native code needs no word of its own.
-    native ^ place.wrapping_add(site).wrapping_mul(MULTIPLIER)
-}
-
-/// Returns the site of a crash's attachments. They must be merged exactly when their crashes are,
-/// so it is a hash of what distinguishes crashes.
-#[inline]
-pub(in crate::log) fn piece_site(code: Status, site: u32, args: &PackedArgs) -> u32 {
-    key_of(place_of(code), code.native() as u32, site) ^ args[1] ^ args[2].rotate_left(u16::BITS)
 }
 
 /// Packs the domain and the context of a code into one word.
