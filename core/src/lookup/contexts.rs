@@ -104,6 +104,7 @@ macro_rules! contexts {
 domains! { contexts }
 
 #[cfg(any(test, not(target_pointer_width = "64")))]
+#[allow(dead_code)] // unused if no system is enabled
 #[inline]
 fn by_context<const DOMAIN: u8>(status: Status, base: Verdict) -> Verdict {
     let domain = Domain::new(DOMAIN);

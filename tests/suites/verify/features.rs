@@ -1,8 +1,9 @@
 //! Checks that the core and the C library build with each Cargo feature on its own, and with no
-//! features enabled.
+//! features enabled. The core is also built for a microcontroller.
 
 use std::process::Command;
 
+use derrno_tests::board::{BOARDS, cross_cargo};
 use derrno_tests::workspace::{read, root, run, target_path};
 
 /// Returns the features declared in a manifest, excluding `default`.
@@ -49,6 +50,31 @@ fn each_feature_of_the_core_and_of_the_c_library_builds_alone() {
         scope.spawn(|| build(first, "features-target"));
         build(second, "features-target-2");
     });
+}
+
+/// A 32-bit target has other lookup functions, and a bare-metal one has the fault handlers.
+#[test]
+fn each_feature_of_the_core_builds_alone_for_firmware() {
+    for feature in features("core/Cargo.toml") {
+        match feature.as_str() {
+            "std" => {}
+            "embassy-net" | "embassy-net-dns" => {
+                build_for_firmware(&format!("{feature},_embassy-net-ipv4"));
+            }
+            _ => build_for_firmware(&feature),
+        }
+    }
+}
+
+/// Builds the core for a Cortex-M3, and fails on any warning. Unlike `RUSTFLAGS`, an argument of
+/// `cargo rustc` does not cause another build of the standard library.
+pub(crate) fn build_for_firmware(features: &str) {
+    let mut cargo = cross_cargo(BOARDS[1].target, "rustc");
+    cargo
+        .current_dir(root(""))
+        .args(["-q", "-p", "derrno", "--profile=clib"])
+        .args(["--no-default-features", "--features", features]);
+    run(cargo.args(["--", "-Dwarnings"]));
 }
 
 fn build(builds: &[(String, &str)], directory: &str) {

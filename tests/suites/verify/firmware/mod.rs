@@ -47,6 +47,11 @@ fn every_rust_program_is_free_of_panics_heap_and_state() {
     }
 }
 
+#[test]
+fn the_features_of_the_guide_build_without_warnings() {
+    crate::features::build_for_firmware("logger,derive");
+}
+
 /// Division is not allowed because a Cortex-M0 would need a software routine for it.
 #[test]
 fn the_retry_engine_is_free_of_panics_heap_state_and_divisions() {
