@@ -395,9 +395,9 @@ static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
 // Logs a crash. `what` is the line, the status or the task, and `origin` is the file name or the
 // link register.
 //
-// The first argument tells crashes apart by `origin` and the stack pointer, which is the first
-// entry. Other entries may be left over from finished calls, and would keep repeats from merging.
-// They count only for a panic, whose site is often a handler that many callers share.
+// The first argument tells crashes apart by `origin`, the stack pointer, which is the first entry,
+// and the return addresses. Some of those are left over from finished calls, and can keep repeats
+// from merging. Without them, a record would blame one caller of a driver for the faults of all.
 static inline uint32_t derrno_log_exception_(int32_t native, uint32_t site, uint32_t what,
                                              uint32_t origin, uint32_t address, uint32_t flags,
                                              const uint32_t *backtrace, size_t length) {
@@ -406,7 +406,7 @@ static inline uint32_t derrno_log_exception_(int32_t native, uint32_t site, uint
     uint32_t args[5], hash = (is_panic ? origin ^ address : origin) * multiplier;
     size_t i;
     for (i = 0; i < length && i < DERRNO_MAX_BACKTRACE; i++)
-        if (i == 0 || (is_panic && backtrace[i] >> 20 >= DERRNO_TAG_CODE_))
+        if (i == 0 || backtrace[i] >> 20 >= DERRNO_TAG_CODE_)
             hash = (hash ^ backtrace[i]) * multiplier;
     args[0] = DERRNO_UNSIGNED_ARGS_(native == DERRNO_BOOT_WATCHDOG ? 3 : 4);
     args[1] = (hash & hash_mask) | flags;

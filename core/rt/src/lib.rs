@@ -104,7 +104,7 @@ pub fn site<const LINE: u32>() -> u32 {
 pub const CRASH_STACK: usize = if cfg!(is_unoptimized) { 4096 } else { 768 };
 
 /// Whether the program was compiled with frame pointers.
-pub const HAS_FRAME_POINTERS: bool = cfg!(has_frame_pointers);
+const HAS_FRAME_POINTERS: bool = cfg!(has_frame_pointers);
 
 /// The number of entries to keep of a stack. With frame pointers, most callers take only one.
 pub const BACKTRACE_WORDS: usize = if HAS_FRAME_POINTERS { 28 } else { 44 };
@@ -114,12 +114,14 @@ const TAG_SHIFT: u32 = 20;
 const CODE: u32 = 64;
 const LINK: u32 = 128;
 
-/// Returns whether an entry is a return address that a frame pointer leads to, or, with `or_stale`,
-/// any return address.
+/// Returns whether an entry may be a caller, and so must keep two crashes apart.
+///
+/// Without frame pointers, that includes the return addresses of finished calls, which can keep
+/// repeats from merging. Otherwise a record would blame one caller for the crashes of all.
 #[inline(always)]
 #[must_use]
-pub fn is_caller(entry: u32, or_stale: bool) -> bool {
-    entry >> TAG_SHIFT >= if or_stale { CODE } else { LINK }
+pub fn is_caller(entry: u32) -> bool {
+    entry >> TAG_SHIFT >= if HAS_FRAME_POINTERS { LINK } else { CODE }
 }
 
 /// The registers from which a stack is unwound.

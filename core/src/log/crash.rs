@@ -8,7 +8,7 @@ use core::panic::PanicInfo;
 use core::sync::atomic::AtomicBool;
 use core::sync::atomic::Ordering::Relaxed;
 
-use derrno_rt::{BACKTRACE_WORDS, Fault, HAS_FRAME_POINTERS, Stack};
+use derrno_rt::{BACKTRACE_WORDS, Fault, Stack};
 
 use super::args::{Args, PackedArgs};
 use super::boot;
@@ -151,12 +151,7 @@ fn log<const WORDS: usize>(native: i32, site: u32, args: &mut PackedArgs, stack:
     let entries = entries.get(..length).unwrap_or(&[]);
     let [_, identity, _, origin, _] = args;
     let mix = |hash: u32, word: &u32| (hash ^ word).wrapping_mul(HASH_MULTIPLIER);
-    // A word that no frame pointer leads to may be left over from a finished call, and would keep
-    // repeats from merging. That is the lesser evil only for panics, which share their handler.
-    let needs_all = !HAS_FRAME_POINTERS && native == boot::PANIC.native();
-    let callers = entries
-        .iter()
-        .filter(|entry| derrno_rt::is_caller(**entry, needs_all));
+    let callers = entries.iter().filter(|entry| derrno_rt::is_caller(**entry));
     let hash = callers.fold(mix(mix(mix(0, identity), origin), &stack.sp), mix);
     *identity = hash & HASH_MASK
         | ARCHITECTURE << ARCHITECTURE_SHIFT
