@@ -10,8 +10,9 @@ const FPCCR: *mut u32 = 0xe000_ef34 as *mut u32;
 
 const MMARVALID: u32 = 1 << 7;
 const BFARVALID: u32 = 1 << 15;
-/// STKOF, STKERR or MSTKERR in CFSR.
-const STACKING_FAILED: u32 = 0x10_1010;
+/// STKERR or MSTKERR in CFSR.
+const STACKING_FAILED: u32 = 0x1010;
+const STKOF: u32 = 1 << 20;
 const LSPACT: u32 = 1;
 
 /// Every EXC_RETURN, which a handler has instead of a return address, is at least this.
@@ -39,10 +40,11 @@ const LARGEST_PUSH: u32 = 64;
 /// # Safety
 ///
 /// The caller must be a Cortex-M fault handler that does not return. The arguments must be the
-/// interrupted stack's pointer, the link register and r7, as they were on entry.
+/// interrupted stack's pointer, the link register, r7 and, if [`HAS_STACK_LIMIT`], the limit of
+/// that stack, as they were on entry.
 #[inline]
 #[must_use]
-pub unsafe fn fault(sp: u32, exc_return: u32, r7: u32) -> Fault {
+pub unsafe fn fault(sp: u32, exc_return: u32, r7: u32, limit: u32) -> Fault {
     let mut fault = Fault::default();
     let bottom = LAYOUT.stack_bottom.min(LAYOUT.variables);
     // A push that faults leaves the stack pointer unchanged, so the frame may still have fit.
@@ -67,11 +69,13 @@ pub unsafe fn fault(sp: u32, exc_return: u32, r7: u32) -> Fault {
         // They are never restored.
         unsafe { FPCCR.write_volatile(FPCCR.read_volatile() & !LSPACT) };
     }
-    fault.is_stack_overflow = is_full || fault.status & STACKING_FAILED != 0;
+    fault.is_stack_overflow = is_full || fault.status & (STACKING_FAILED | STKOF) != 0;
     fault.stack.fp = r7;
-    if is_full && sp < bottom {
+    // If the frame does not fit above the limit, the processor sets the stack pointer to the limit.
+    let is_at_limit = HAS_STACK_LIMIT && fault.status & STKOF != 0 && sp == limit;
+    if is_full && sp < bottom || is_at_limit && exc_return & USED_PROCESS_STACK == 0 {
         (fault.stack.sp, fault.stack.lacks_pc) = (LAYOUT.stack_bottom, true);
-    } else if fault.status & STACKING_FAILED == 0 {
+    } else if fault.status & STACKING_FAILED == 0 && !is_at_limit {
         // SAFETY: the processor has just pushed the frame.
         unsafe { read_frame(&mut fault, sp, exc_return) };
     }
@@ -143,9 +147,9 @@ pub fn interrupted() -> Fault {
 #[macro_export]
 macro_rules! fault_handler {
     ($log:path, $reset:path) => {
-        unsafe extern "C" fn derrno_log_fault(sp: u32, exc_return: u32, r7: u32) {
+        unsafe extern "C" fn derrno_log_fault(sp: u32, exc_return: u32, r7: u32, limit: u32) {
             // SAFETY: only the handler below calls this function.
-            $log(&unsafe { $crate::fault(sp, exc_return, r7) });
+            $log(&unsafe { $crate::fault(sp, exc_return, r7, limit) });
         }
 
         // SAFETY: the handler never returns, and masks every interrupt except NMI, so the code
@@ -165,8 +169,14 @@ macro_rules! fault_handler {
             "mov r1, lr",
             "tst r0, r1",
             "mrs r0, MSP",
+            ".if {has_stack_limit}",
+            ".inst.w 0xf3ef830a", // mrs r3, MSPLIM
+            ".endif",
             "beq 2f",
             "mrs r0, PSP",
+            ".if {has_stack_limit}",
+            ".inst.w 0xf3ef830b", // mrs r3, PSPLIM
+            ".endif",
             "2:",
             ".if {has_stack_limit}",
             "movs r2, #0",
@@ -190,5 +200,5 @@ macro_rules! fault_handler {
     };
 }
 
-/// Whether the processor has the MSPLIM register, which may forbid the use of the crash stack.
+/// Whether the stack pointers have limits, which may forbid the use of the crash stack.
 pub const HAS_STACK_LIMIT: bool = cfg!(has_stack_limit);
