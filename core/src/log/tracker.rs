@@ -36,6 +36,8 @@ pub struct Tracker {
     /// Whether the device has reported `boot:STORE_FAILED`. After a power loss, it then resumes
     /// its numbering at the last record that it saved, and not at 0.
     has_store_failed: bool,
+    /// The sequence number that follows the latest duplicate.
+    after_duplicate: u32,
 }
 
 /// How a record relates to those before it.
@@ -60,8 +62,8 @@ pub enum Arrival {
     /// The sequence numbers restarted, usually because the device lost power. Any records in the
     /// journal at that time are lost.
     Restart {
-        /// The number of events that are missing since the restart. It is 0 once the device has
-        /// reported `boot:STORE_FAILED`, because its numbering can then restart anywhere.
+        /// The number of events that are missing since the restart. It is 0 if the numbering may
+        /// come from a store that has failed, which can resume it anywhere.
         missing: u32,
     },
 }
@@ -75,6 +77,7 @@ impl Tracker {
             seen: [None; WINDOW],
             gaps: [(0, 0); WINDOW],
             has_store_failed: false,
+            after_duplicate: 0,
         }
     }
 
@@ -100,6 +103,7 @@ impl Tracker {
             .take(window)
             .any(|seen| *seen == Some(hash))
         {
+            self.after_duplicate = next;
             return Arrival::Duplicate;
         } else if let Some(recovered) = self.fill_gap(sequence, next.wrapping_sub(sequence)) {
             (Arrival::Late { recovered }, (first, expected))
@@ -109,7 +113,11 @@ impl Tracker {
             push(&mut self.gaps, (expected, ahead));
             (Arrival::Gap { missing: ahead }, (first, next))
         } else {
-            let start = if self.has_store_failed { sequence } else { 0 };
+            // The power may fail before a store has reported its failure. The store then repeats
+            // its records, and continues the boot numbers, which would otherwise restart at 1.
+            let may_be_resumed =
+                self.has_store_failed || sequence == self.after_duplicate || record.last_boot > 1;
+            let start = if may_be_resumed { sequence } else { 0 };
             let missing = sequence - start;
             (self.seen, self.gaps) = ([None; WINDOW], [(0, 0); WINDOW]);
             // The first records after the restart may still arrive.

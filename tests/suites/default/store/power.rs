@@ -1,12 +1,12 @@
 //! Interrupts the flash, and compares what the host receives with a list of every event.
 
-use derrno::log::{Args, Journal, Record, dump};
+use derrno::log::{Args, Arrival, Journal, Record, Tracker, dump};
 use derrno::{Domain, Severity, Status};
 use derrno_tests::random::Random;
 
-use super::chip::{Chip, Tear};
+use super::chip::{Chip, Frequency, Operation, Outage, Tear};
 use super::device::{AnyStore, Device, Kind};
-use super::{NOW, SMALL, STORE_FAILED, boot, in_order};
+use super::{NOW, SMALL, STORE_FAILED, boot};
 
 const TEARS: [Tear; 9] = [
     Tear::Prefix(0),
@@ -44,6 +44,10 @@ enum Step {
     },
     Cut(usize, Tear),
     FailRead(usize),
+    /// Makes an operation fail from now on, or ends that.
+    Outage(Option<Operation>),
+    /// A failure between two operations of the flash.
+    Interrupt,
 }
 
 /// The number of causes. All of them fit in the smallest store, so no event may be dropped.
@@ -51,12 +55,22 @@ const CAUSES: u32 = 5;
 
 #[derive(Clone, Default)]
 struct Model {
-    /// The events that the host must receive, each as a record with a unique time.
+    /// The events that the host must still receive, each as a record with a unique time.
     events: Vec<Record>,
+    /// The records that it has received, and whose events may be counted again.
+    repeats: Vec<Record>,
     received: Vec<Record>,
-    /// Whether the flash is behind the store. Nothing is sent then, because a power loss would
-    /// undo the confirmations. `outages.rs` tests sending in that state.
+    tracker: Tracker,
+    /// Whether the flash is behind the store.
     is_failing: bool,
+    /// The records that have been sent since the flash was last up to date.
+    unsettled: Vec<Record>,
+    /// Whether sequence numbers may be reused, because `repeats` has grown since the last restart.
+    may_restart: bool,
+    /// Whether a read has failed, so that records may overtake each other.
+    may_reorder: bool,
+    /// The number of events that the host takes to be lost in transit.
+    missing: u32,
 }
 
 impl Model {
@@ -67,6 +81,7 @@ impl Model {
         device: &Device,
         journal: &Journal<'_>,
         store: &mut AnyStore<'_>,
+        case: &str,
     ) -> bool {
         let state = || {
             let chip = device.chip.borrow();
@@ -79,10 +94,10 @@ impl Model {
                 let is_saved = store.save().is_ok();
                 self.is_failing = !is_saved || self.is_failing && state().1 == bytes;
             }
-            Step::Send { .. } if self.is_failing => {}
             Step::Send { is_acknowledged } => {
                 if let Some(record) = store.peek() {
-                    self.received.push(record);
+                    self.receive(record, case);
+                    self.unsettled.push(record);
                     if is_acknowledged {
                         store.confirm(&record);
                         self.is_failing = state().1 == bytes;
@@ -90,10 +105,24 @@ impl Model {
                 }
             }
             Step::Cut(after, tear) => device.chip.borrow_mut().cut = Some((after, tear)),
-            Step::FailRead(after) => device.chip.borrow_mut().good_reads = after,
+            Step::FailRead(after) => {
+                device.chip.borrow_mut().good_reads = after;
+                self.may_reorder = true;
+            }
+            Step::Outage(operation) => {
+                let frequency = Frequency::Always;
+                device.chip.borrow_mut().outage = operation.map(|operation| Outage {
+                    operation,
+                    frequency,
+                });
+            }
+            Step::Interrupt => return true,
         }
         let has_failed = state().0 != failures;
-        self.is_failing |= has_failed;
+        self.is_failing |= has_failed || device.chip.borrow().outage.is_some();
+        if !self.is_failing && state().1 != bytes {
+            self.unsettled.clear();
+        }
         has_failed
     }
 
@@ -118,38 +147,67 @@ impl Model {
     /// in flash.
     fn lose_power(&mut self, device: &Device, journal: &Journal<'_>) {
         let stored = dump::stored(&device.chip.borrow().bytes).unwrap_or_default();
-        let ends =
-            [stored.last(), self.received.last()].map(|last| last.map(Record::next_sequence));
+        let end = stored.last().map(Record::next_sequence);
         while let Some(record) = journal.peek() {
-            if !ends.contains(&Some(record.next_sequence())) {
+            if end != Some(record.next_sequence()) {
                 self.events.retain(|event| !covers(&record, event));
             }
             journal.confirm(&record);
         }
         device.clear_ram();
+        if self.is_failing && !self.unsettled.is_empty() {
+            self.repeats.extend(&self.unsettled);
+            self.may_restart = true;
+        }
     }
 
-    /// Checks that each record is exactly the sum of its events, and that no event is left over.
-    fn check(mut self, case: &str) {
-        let records = in_order(self.received, case);
-        for record in records.into_iter().filter(|it| it.status != STORE_FAILED) {
-            let events: Vec<_> = self
-                .events
-                .extract_if(.., |event| covers(&record, event))
-                .collect();
-            let (first, last) = (events.first().expect(case), events.last().expect(case));
-            let varies = |i: &usize| events.iter().any(|event| event.args[*i] != first.args[*i]);
-            let expected = Record {
-                sequence: record.sequence,
-                count: events.len() as u32,
-                last_time: last.time,
-                last_boot: last.boot,
-                varied: (0..first.args.len()).filter(varies).map(|i| 1 << i).sum(),
-                ..*first
-            };
-            assert_eq!(record, expected, "{case}");
+    /// Checks the numbering and the contents of a record that arrives.
+    fn receive(&mut self, record: Record, case: &str) {
+        self.received.push(record);
+        match self.tracker.track(&record) {
+            Arrival::InOrder => {}
+            Arrival::Duplicate => return,
+            // An open gap can no longer be filled, because its numbers may have been reused.
+            Arrival::Restart { missing: 0 } if self.may_restart => {
+                (self.may_restart, self.missing) = (false, 0);
+            }
+            // The tracker forgets the records before a restart, and one of them may return.
+            Arrival::Late { recovered: 0 } if self.may_restart => {}
+            // The journal's record has overtaken those in unreadable flash. It may still be saved
+            // behind them, and merged.
+            Arrival::Gap { missing } if self.may_reorder => {
+                self.missing += missing;
+                self.repeats.push(record);
+                self.may_restart = true;
+            }
+            Arrival::Late { recovered } if self.may_reorder => self.missing -= recovered,
+            arrival => panic!("{case}: {arrival:?} at {record:?}"),
         }
-        assert_eq!(self.events, [], "{case}: events were lost");
+        self.take_events(&record, case);
+    }
+
+    /// Removes the events of a record, and checks that it is exactly their sum, apart from repeats.
+    fn take_events(&mut self, record: &Record, case: &str) {
+        if record.status == STORE_FAILED {
+            return;
+        }
+        let events = Vec::from_iter(self.events.extract_if(.., |event| covers(record, event)));
+        if events.len() < record.count as usize {
+            let repeats = self.repeats.iter().filter(|repeat| covers(record, repeat));
+            let limit = events.len() as u32 + repeats.map(|repeat| repeat.count).sum::<u32>();
+            return assert!(record.count <= limit, "{case}: repeats in {record:?}");
+        }
+        let (first, last) = (events.first().expect(case), events.last().expect(case));
+        let varies = |i: &usize| events.iter().any(|event| event.args[*i] != first.args[*i]);
+        let expected = Record {
+            sequence: record.sequence,
+            count: events.len() as u32,
+            last_time: last.time,
+            last_boot: last.boot,
+            varied: (0..first.args.len()).filter(varies).map(|i| 1 << i).sum(),
+            ..*first
+        };
+        assert_eq!(*record, expected, "{case}");
     }
 }
 
@@ -178,7 +236,7 @@ fn run(devices: &[Device; 3], steps: &[Step], recoveries: &[Recovery], case: &st
                 (store, model.is_failing) = (device.open(&journal).expect(&case), true);
             }
             for step in steps.by_ref() {
-                if model.step(*step, device, &journal, &mut store) {
+                if model.step(*step, device, &journal, &mut store, &case) {
                     failures += 1;
                     match recoveries[failures % recoveries.len()] {
                         Recovery::Continue => continue,
@@ -189,19 +247,28 @@ fn run(devices: &[Device; 3], steps: &[Step], recoveries: &[Recovery], case: &st
                 }
             }
             device.chip.borrow_mut().cut = None;
+            device.chip.borrow_mut().outage = None;
             device.chip.borrow_mut().good_reads = usize::MAX;
+            // The store does not save until it has delivered the records that were overtaken.
+            if model.missing > 0 {
+                for record in store.drain() {
+                    model.receive(record, &case);
+                }
+            }
             // The last failure may have been in a confirmation, which the next save completes.
             model.log(&journal, 0, 0);
             assert!((0..steps_len).any(|_| store.save().is_ok()), "{case}");
             let stored = dump::stored(&device.chip.borrow().bytes).expect(&case);
             let mut from_image = model.clone();
-            let is_new = |record: &Record| !model.received.contains(record);
-            from_image
-                .received
-                .extend(stored.into_iter().filter(is_new));
-            from_image.check(&case);
-            model.received.extend(store.drain());
-            model.check(&case);
+            for record in stored.iter().filter(|it| !model.received.contains(it)) {
+                from_image.take_events(record, &case);
+            }
+            assert_eq!(from_image.events, [], "{case}: the image lacks events");
+            for record in store.drain() {
+                model.receive(record, &case);
+            }
+            assert_eq!(model.events, [], "{case}: events were lost");
+            assert_eq!(model.missing, 0, "{case}: events seem to be missing");
             return failures;
         }
     });
@@ -267,6 +334,29 @@ fn no_saved_event_is_lost_when_the_recovery_fails_too() {
         failures += run(&devices, &steps, &recoveries, &format!("seed {seed}"));
     }
     assert!(failures > 2000, "{failures}");
+}
+
+#[test]
+fn no_saved_event_is_lost_when_the_power_fails_during_an_outage() {
+    let devices = Device::all(SMALL);
+    let outages = [
+        None,
+        None,
+        Some(Operation::Write { has_effect: true }),
+        Some(Operation::Erase { has_effect: false }),
+        Some(Operation::Erase { has_effect: true }),
+    ];
+    for seed in 1..=100 {
+        let mut random = Random(seed * 0x9e37_79b9);
+        let recoveries = [(); 16].map(|()| RECOVERIES[random.roll(RECOVERIES.len())]);
+        let steps = [(); 200].map(|()| match random.below(40) {
+            0..2 => Step::Outage(outages[random.roll(outages.len())]),
+            2..5 => Step::Interrupt,
+            5 => Step::Cut(random.roll(10), TEARS[random.roll(TEARS.len())]),
+            _ => random_step(&mut random),
+        });
+        run(&devices, &steps, &recoveries, &format!("seed {seed}"));
+    }
 }
 
 /// If a driver reports a failure after it has written the last entry of a compaction, the flash has
