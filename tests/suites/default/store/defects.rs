@@ -150,7 +150,7 @@ fn a_torn_word_that_faults_when_read_costs_a_few_resets_and_no_saved_record() {
 #[test]
 fn a_cell_that_always_faults_does_not_cause_a_boot_loop() {
     for device in &Device::all(SMALL) {
-        for broken in (0..SMALL).step_by(21 * 32) {
+        for broken in (0..SMALL).step_by(32) {
             device.chip.replace(Chip::new(SMALL));
             device.chip.borrow_mut().broken = Some(broken);
             device.clear_ram();
