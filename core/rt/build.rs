@@ -31,15 +31,20 @@ fn main() -> io::Result<()> {
     if is("OPT_LEVEL", "0") || is("PROFILE", "debug") {
         println!("cargo::rustc-cfg=is_unoptimized");
     }
-    // The names that `riscv-rt` and `cortex-m-rt` use for the memory that holds constants.
-    let region = if is("CARGO_CFG_TARGET_ARCH", "riscv32") {
-        "REGION_RODATA"
+    // The names that `riscv-rt` and `cortex-m-rt` use for the memory that holds constants, for the
+    // ends of the stack, and for a symbol in their own code.
+    let [region, stack_bottom, stack_top, runtime] = if is("CARGO_CFG_TARGET_ARCH", "riscv32") {
+        ["REGION_RODATA", "__estack", "__sstack", "_start_rust"]
     } else {
-        "FLASH"
+        ["FLASH", "_stack_end", "_stack_start", "__RESET_VECTOR"]
     };
     let out = PathBuf::from(env::var_os("OUT_DIR").ok_or(io::ErrorKind::NotFound)?);
     println!("cargo::rustc-link-search={}", out.display());
     fs::write(out.join("derrno-esp.x"), include_str!("derrno-esp.x"))?;
-    let script = include_str!("derrno.x.in").replace("${REGION}", region);
+    let script = include_str!("derrno.x.in")
+        .replace("${REGION}", region)
+        .replace("${STACK_BOTTOM}", stack_bottom)
+        .replace("${STACK_TOP}", stack_top)
+        .replace("${RUNTIME}", runtime);
     fs::write(out.join("derrno.x"), script)
 }

@@ -5,6 +5,8 @@ MEMORY
   RAM (rw) : ORIGIN = 0x20000000, LENGTH = 14K
   JOURNAL (rw) : ORIGIN = 0x20003800, LENGTH = 2K
 }
+ASSERT(ORIGIN(JOURNAL) >= ORIGIN(RAM) + LENGTH(RAM) || ORIGIN(JOURNAL) + LENGTH(JOURNAL) <= ORIGIN(RAM),
+  "derrno's journal overlaps RAM; shorten RAM so that it ends where JOURNAL starts")
 ENTRY(Reset_Handler)
 SECTIONS
 {

@@ -12,6 +12,7 @@ mod crashes;
 mod defmt;
 pub(crate) mod embassy;
 mod esp32c3;
+mod layout;
 mod log;
 mod peer;
 mod ports;
