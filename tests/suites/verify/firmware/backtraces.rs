@@ -21,7 +21,8 @@ use super::crashes::with_debug_info;
 
 const PROGRAMS: &str = "tests/programs/firmware/unwind";
 const SHADOW_SAMPLES: usize = 300;
-const GDB_SAMPLES: usize = 50;
+/// The number of samples in each program from which gdb must unwind as far as `main`.
+const GDB_SAMPLES: usize = 100;
 /// The share of the first 12 callers that must be shown: on average for Lua, and in each program.
 const MIN_MEAN_PERCENT: usize = 90;
 const MIN_SHOWN_PERCENT: usize = 75;
@@ -33,6 +34,8 @@ const DEPTHS: [usize; 2] = [4, 12];
 struct Score {
     /// For each of `DEPTHS`, the numbers of real and of shown callers, up to `main`.
     counts: [(usize, usize); 2],
+    /// The number of samples that could be compared.
+    usable: usize,
     /// The samples with a false caller.
     wrong: Vec<String>,
 }
@@ -54,6 +57,7 @@ impl Score {
             if depth == 0 && !is_complete {
                 continue;
             }
+            score.usable += 1;
             // The address of a caller is the last byte of its call.
             let frames = crash["backtrace"].as_array().expect("a list").iter();
             let frames =
@@ -238,6 +242,10 @@ fn the_callers_are_those_that_gdb_finds() {
         let score = against_gdb(board, &elf);
         println!("{label}: {:?} {score:?}", score.percent());
         assert!(score.wrong.is_empty(), "{label}: {score:#?}");
+        assert_eq!(
+            score.usable, GDB_SAMPLES,
+            "{label}: gdb rarely reaches main"
+        );
         assert!(
             score.percent()[1] >= MIN_SHOWN_PERCENT,
             "{label}: {score:?}"
