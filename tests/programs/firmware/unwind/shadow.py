@@ -1,11 +1,17 @@
-"""Usage: shadow.py ELF SAMPLES SPACING JOURNALS
+"""Usage: shadow.py ELF SAMPLES JOURNALS every SPACING
+       shadow.py ELF SAMPLES JOURNALS overflow MIN_STACK MAX_STACK
 
-Runs a program in Unicorn with a shadow call stack, which owes nothing to the unwinding tables.
-About every SPACING instructions, a copy of the machine runs the program's own fault handler, and
-its journal is appended to the file JOURNALS. For each of these samples, a line is printed with the
-interrupted instruction, the number of callers up to `main`, and all return addresses.
+Runs a program in Unicorn with a shadow call stack, which owes nothing to the unwinding tables. For
+each sample, a copy of the machine runs the program's own fault handler, and its journal is appended
+to the file JOURNALS. A line is printed with the interrupted instruction, the number of callers up
+to `main`, and all return addresses.
+
+`every` takes a sample about every SPACING instructions. `overflow` boots a Cortex-M with a stack of
+a random size, and takes a sample when that overflows. The RAM keeps the frames of earlier boots. If
+the processor has no room to save the address of the instruction, 0 is printed instead.
 """
 import bisect
+import itertools
 import random
 import struct
 import sys
@@ -20,7 +26,10 @@ ILLEGAL_INSTRUCTION = 2
 NOWHERE = 0xFFFFFFF0
 PAINT, RUST_CRASH_STACK, MIN_UNUSED = b"\xa5", 768, 32
 
-path, samples, spacing, journals = sys.argv[1], int(sys.argv[2]), int(sys.argv[3]), sys.argv[4]
+CFSR, PRECISERR, STKERR = 0xE000ED28, 1 << 9, 1 << 12
+MAX_BOOT_INSTRUCTIONS = 1_000_000
+
+path, samples, journals, mode, *parameters = sys.argv[1:]
 elf = ELFFile(open(path, "rb"))
 is_arm = elf["e_machine"] == "EM_ARM"
 table = list(elf.get_section_by_name(".symtab").iter_symbols())
@@ -43,6 +52,7 @@ else:
     FLASH, RAM, RESET_REGISTER = (0x80000000, 1 << 22), (0x81000000, 1 << 21), 0x100000
     DEVICES = {0x100000: 0, 0x2004000: 0, 0x200B000: 0, 0x10000000: 0x20}
 SYSTICK_COUNTER = 0xE000E018
+registers = {SYSTICK_COUNTER: 1}
 
 
 def machine():
@@ -56,7 +66,7 @@ def machine():
         uc.mem_write(segment["p_paddr"], segment.data())
 
     def read(uc, offset, size, page):
-        return 1 if page + offset == SYSTICK_COUNTER else DEVICES[page]
+        return registers.get(page + offset, DEVICES[page])
 
     def write(uc, offset, size, value, page):
         if page + offset == RESET_REGISTER:
@@ -107,7 +117,8 @@ def enter_block(uc, address, size, _):
 
 
 def crash():
-    """Runs the fault handler in the copy, and returns the journal."""
+    """Runs the fault handler in the copy. Returns the journal, and whether the frame was saved."""
+    is_saved = True
     for start, size in used_ram:
         copy.mem_write(start, bytes(program.mem_read(start, size)))
     for register in GENERAL:
@@ -118,7 +129,12 @@ def crash():
         saved = [program.reg_read(GENERAL[n]) for n in (0, 1, 2, 3, 12)]
         frame = struct.pack("<8I", *saved, program.reg_read(LR), program.reg_read(PC), xpsr)
         sp = (sp - len(frame)) & ~4
-        copy.mem_write(sp, frame)
+        lost = max(0, RAM[0] - sp)
+        if lost < len(frame):
+            copy.mem_write(sp + lost, frame[lost:])
+        is_saved = lost == 0
+        if mode == "overflow":
+            registers[CFSR] = PRECISERR if is_saved else PRECISERR | STKERR
         copy.reg_write(arm.UC_ARM_REG_XPSR, 1 << 24)
         copy.reg_write(SP, sp)
         copy.reg_write(LR, EXC_RETURN_TO_MAIN_STACK)
@@ -137,7 +153,47 @@ def crash():
     assert resets, "the fault handler did not reset the device"
     unused = size - len(bytes(copy.mem_read(start, size)).lstrip(PAINT))
     assert size == 0 or unused >= MIN_UNUSED, f"only {unused} bytes of the crash stack are left"
-    return copy.mem_read(*journal)
+    return copy.mem_read(*journal), is_saved
+
+
+def boot(sp):
+    global block
+    block = (0, 0)
+    shadow.clear()
+    program.reg_write(PC, elf["e_entry"])
+    if is_arm:
+        program.reg_write(arm.UC_ARM_REG_XPSR, 1 << 24)
+        program.reg_write(SP, sp)
+
+
+def run(instructions):
+    program.emu_start(program.reg_read(PC) | is_arm, NOWHERE, count=instructions)
+
+
+def every(spacing):
+    global block
+    boot(top)
+    run(10 * spacing)  # until the program has logged its boot
+    while True:
+        pc = program.reg_read(PC)
+        if not block[0] <= pc < block[1]:
+            enter_block(program, pc, 0, None)
+        block = (pc, pc)
+        yield
+        run(random.randrange(1, 2 * spacing))
+
+
+def overflow(min_stack, max_stack):
+    used_ram.append((RAM[0], max_stack))
+    while True:
+        boot(RAM[0] + random.randrange(min_stack, max_stack, 8))
+        try:
+            run(MAX_BOOT_INSTRUCTIONS)
+        except unicorn.UcError as error:
+            assert error.errno == unicorn.UC_ERR_WRITE_UNMAPPED, error
+            yield
+        else:
+            sys.exit("the stack did not overflow")
 
 
 resets, shadow, calls, block = [], [], {}, (0, 0)
@@ -150,23 +206,17 @@ used_ram = [
 ]
 program, copy = machine(), machine()
 program.hook_add(unicorn.UC_HOOK_BLOCK, enter_block)
-program.reg_write(PC, elf["e_entry"])
 top = (symbols.get("derrno_stack_top") or symbols["_stack_start"])[0]
 bottom = max(RAM[0], top - (1 << 14))
 used_ram.append((bottom, top - bottom))
-if is_arm:
-    program.reg_write(SP, top)
 
 random.seed(0)
+crashes = {"every": every, "overflow": overflow}[mode](*map(int, parameters))
 with open(journals, "wb") as out:
-    instructions = 10 * spacing  # until the program has logged its boot
-    for _ in range(samples):
-        program.emu_start(program.reg_read(PC) | is_arm, NOWHERE, count=instructions)
-        instructions, pc = random.randrange(1, 2 * spacing), program.reg_read(PC)
-        if not block[0] <= pc < block[1]:
-            enter_block(program, pc, 0, None)
-        block = (pc, pc)
-        out.write(crash())
+    for _ in itertools.islice(crashes, int(samples)):
+        memory, is_saved = crash()
+        out.write(memory)
         callers = [entry[0] for entry in reversed(shadow)]
         names = [function_at(address - 1)[2] for address in callers]
-        print(pc, names.index("main") + 1 if "main" in names else len(names), *callers)
+        depth = names.index("main") + 1 if "main" in names else len(names)
+        print(program.reg_read(PC) if is_saved else 0, depth, *callers)

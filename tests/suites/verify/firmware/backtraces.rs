@@ -42,7 +42,7 @@ struct Score {
 
 impl Score {
     /// Each line of `truth` has the site, the number of callers up to `main`, and the return
-    /// addresses. If `is_complete`, it has all of them.
+    /// addresses. If `is_complete`, it has all of them. A site of 0 was lost in an overflow.
     fn new(crashes: &[Value], truth: &[&str], is_complete: bool) -> Score {
         assert_eq!(crashes.len(), truth.len());
         let mut score = Score::default();
@@ -53,7 +53,7 @@ impl Score {
             let [site, depth, ref real @ ..] = Vec::from_iter(numbers)[..] else {
                 panic!("{line}")
             };
-            assert_eq!(crash["site"], site);
+            assert_eq!(crash["site"].as_u64().unwrap_or(0), site);
             if depth == 0 && !is_complete {
                 continue;
             }
@@ -64,7 +64,10 @@ impl Score {
                 frames.filter(|frame| frame["inlined"] == false && frame["address"] != site);
             let shown =
                 Vec::from_iter(frames.filter_map(|frame| Some(frame["address"].as_u64()? + 1)));
-            if !real.starts_with(&shown) && (is_complete || !shown.starts_with(real)) {
+            // Without a site, a function that has not set its frame pointer yet hides its caller.
+            let skips_one = site == 0 && real[1..].starts_with(&shown);
+            let is_start = real.starts_with(&shown) || skips_one;
+            if !is_start && (is_complete || !shown.starts_with(real)) {
                 score
                     .wrong
                     .push(format!("at {site:x}: {shown:x?} instead of {real:x?}"));
@@ -84,13 +87,14 @@ impl Score {
 }
 
 /// Returns the scores with the whole backtrace, and with only the 12 words in the crash's record.
-fn against_shadow_stack(elf: &Path, spacing: u32) -> [Score; 2] {
+/// `mode` has the last arguments of shadow.py.
+fn against_shadow_stack(elf: &Path, samples: usize, mode: &str) -> [Score; 2] {
     let dumps = scratch(&format!("shadow-{:?}", std::thread::current().id()));
     let dumps = [dumps.join("whole"), dumps.join("short")];
     let mut python = Command::new(embedded_tools().join("python"));
     python.arg(root(PROGRAMS).join("shadow.py")).arg(elf);
-    python.args([SHADOW_SAMPLES.to_string(), spacing.to_string()]);
-    let truth = stdout(python.arg(&dumps[0]));
+    python.arg(samples.to_string()).arg(&dumps[0]);
+    let truth = stdout(python.args(words(mode)));
     let truth = Vec::from_iter(truth.lines());
 
     let journals = derrno::log::dump::find(&std::fs::read(&dumps[0]).expect("it was written"));
@@ -182,16 +186,14 @@ fn the_callers_are_those_on_a_shadow_stack() {
     );
     let lua = lua_programs()
         .into_iter()
-        .map(|(label, elf)| (label, elf, 3000));
-    let rust = rust_programs().map(|(label, _, elf)| (format!("Rust, {label}"), elf, 300));
+        .map(|(label, elf)| (label, elf, "every 3000"));
+    let rust = rust_programs().map(|(label, _, elf)| (format!("Rust, {label}"), elf, "every 300"));
     let (programs, mut failures) = (Vec::from_iter(lua.chain(rust)), Vec::new());
     let mut lua_shares = Vec::new();
     let scores = std::thread::scope(|scope| {
-        let threads = Vec::from_iter(
-            programs
-                .iter()
-                .map(|(_, elf, spacing)| scope.spawn(move || against_shadow_stack(elf, *spacing))),
-        );
+        let threads = Vec::from_iter(programs.iter().map(|(_, elf, mode)| {
+            scope.spawn(move || against_shadow_stack(elf, SHADOW_SAMPLES, mode))
+        }));
         Vec::from_iter(
             threads
                 .into_iter()
@@ -217,6 +219,35 @@ fn the_callers_are_those_on_a_shadow_stack() {
     // Any change to the code changes which instructions are sampled.
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= 8);
     block::check("docs/FIRMWARE.md", "shadow", &table, near);
+}
+
+/// The programs call through pointers, and each boot leaves its frames to the next.
+#[test]
+fn an_overflow_shows_only_calls_that_are_on_a_shadow_stack() {
+    let in_c = |cpu: &str, flags: &str| {
+        let (out, source) = (
+            scratch(&format!("overflow-{cpu}")),
+            root(PROGRAMS).join("overflow.c"),
+        );
+        let flags = words(&format!("{flags} --specs=nosys.specs"));
+        link(&out, cpu, &source, "errno --log", &flags)
+    };
+    let [m0, m3, ..] = rust_programs();
+    // C has no frame pointers, so most of its overflows have no callers. On the Cortex-M3, Rust's
+    // fault handler takes long to read the 4 MiB above the shortened stack.
+    for (label, elf, stack_sizes, samples, min_percent) in [
+        ("C, M0", in_c("cortex-m0", "-O0"), "560 1000", 40, 0),
+        ("C, M3", in_c("cortex-m3", "-Os"), "400 1000", 40, 0),
+        ("Rust, M0", m0.2, "800 2000", 100, MIN_SHOWN_PERCENT),
+        ("Rust, M3", m3.2, "800 2000", 10, MIN_SHOWN_PERCENT),
+    ] {
+        let mode = format!("overflow {stack_sizes}");
+        let [whole, short] = against_shadow_stack(&elf, samples, &mode);
+        println!("{label}: {:?}", whole.percent());
+        assert!(whole.wrong.is_empty(), "{label}: {whole:#?}");
+        assert!(short.wrong.is_empty(), "{label}: {short:#?}");
+        assert!(whole.percent()[1] >= min_percent, "{label}: {whole:?}");
+    }
 }
 
 #[test]

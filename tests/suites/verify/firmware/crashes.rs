@@ -17,10 +17,9 @@ const CRASHES: [(&str, &[&str], &[&str]); 6] = [
     ("FAULT", &["call_null"], &CALLERS),
     ("FAULT", &["memcpy", "copy_packet"], &CALLERS),
     ("PANIC", &["check_level"], &CALLERS),
-    // A single frame that is larger than the stack leaves no room for the processor's registers.
+    // A large frame and a recursion may leave no room for the processor's registers.
     ("STACK_OVERFLOW", &[], &[]),
-    // A recursion can crowd out its callers.
-    ("STACK_OVERFLOW", &["recurse"], &[]),
+    ("STACK_OVERFLOW", &[], &[]),
     ("WATCHDOG", &["hang"], &CALLERS),
 ];
 
@@ -125,6 +124,7 @@ fn every_failure_in_rust_is_decoded_with_its_cause_version_and_callers() {
         let is_innermost =
             |line: &str| line.contains("use_large_buffer") || line.contains(CALLERS[0]);
         assert!(large_frame.lines().take(3).any(is_innermost));
+        assert_in_order(large_frame, &["STACK_OVERFLOW", "recurse", "failures.rs"]);
     }
 }
 
@@ -141,6 +141,8 @@ fn every_failure_in_c_is_decoded_with_its_cause_version_and_callers() {
         let elf = link(&out, cpu, &program("failures"), "errno --log", &flags);
         assert_every_failure_is_explained(&BOARDS[1], &elf)
     });
+    // The kernel notices the recursion while there is still room for the registers.
+    assert_in_order(&log, &["STACK_OVERFLOW", "recurse", "failures.c"]);
     let lines = log
         .split_inclusive('\n')
         .skip_while(|line| !line.contains("in memcpy"));

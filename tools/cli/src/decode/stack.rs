@@ -53,8 +53,6 @@ pub(super) struct Stack {
     pub(super) frame_pointer: Option<u32>,
     /// The pointer of the process stack, if the crash occurred on the main stack.
     pub(super) process_sp: Option<u32>,
-    /// The addresses of the words that are addresses in the code, innermost first.
-    pub(super) code_slots: Vec<u32>,
     /// The address of the return address to which the frame pointer leads.
     pub(super) first_link: Option<u32>,
     words: HashMap<u32, Word>,
@@ -95,7 +93,6 @@ impl Stack {
             sp,
             frame_pointer: None,
             process_sp: None,
-            code_slots: Vec::new(),
             first_link: None,
             words: HashMap::new(),
             cut_at: None,
@@ -160,9 +157,6 @@ impl Stack {
         {
             self.words.remove(&address);
             return false;
-        }
-        if let Word::Code(_) = word {
-            self.code_slots.push(address);
         }
         true
     }

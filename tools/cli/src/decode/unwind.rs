@@ -163,32 +163,25 @@ pub(super) fn unwind(elf: &Elf, site: u32, link_register: u32, entries: &[u32]) 
             .filter(|found| found.callers.len() > 1 || found.stop.is_none())
             .unwrap_or(stopped(Stop::OutsideCode)),
         Start::Unknown => unwinder
-            .outer_calls()
+            .calls_at_frame_pointer()
             .unwrap_or(stopped(Stop::LostRegisters)),
     }
 }
 
 impl Unwinder<'_> {
-    /// Returns calls that are on the stack, although the innermost may be missing.
-    fn outer_calls(&self) -> Option<Backtrace> {
-        let from = |slot: u32| {
-            let state = State {
-                sp: slot.wrapping_add(4),
-                frame_pointer: self.stack.word(slot.wrapping_sub(4)),
-                link: None,
-            };
-            Some(self.starting_with(self.call_before(self.stack.word(slot))?, state))
+    /// Returns the callers of the last function that has set the frame pointer. The rest of the
+    /// stack proves nothing without a site, because finished calls look the same as running ones.
+    fn calls_at_frame_pointer(&self) -> Option<Backtrace> {
+        let slot = self.stack.first_link?;
+        let call = self.call_before(self.stack.word(slot))?;
+        let state = State {
+            sp: slot.wrapping_add(4),
+            frame_pointer: self.stack.word(slot.wrapping_sub(4)),
+            link: None,
         };
-        if let Some(slot) = self.stack.first_link {
-            return from(slot);
-        }
-        // The frames of finished calls lead nowhere, because running calls have replaced the return
-        // addresses that joined them to the rest of the stack.
-        let chains = self.stack.code_slots.iter().filter_map(|slot| from(*slot));
-        chains.into_iter().find(|chain| {
-            let last = chain.callers.last();
-            chain.callers.len() > 1 && last.is_some_and(|last| self.elf.is_entry(last.address))
-        })
+        self.elf
+            .reserves_frame_pointer()
+            .then(|| self.starting_with(call, state))
     }
 
     /// Returns `call` and its callers. `state` is that of the function that has made the call.

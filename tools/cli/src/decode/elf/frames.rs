@@ -1,5 +1,6 @@
 //! Reads the call frame information, which says where a function has saved its caller's registers.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -93,12 +94,36 @@ impl<S: UnwindSection<Reader>> Table<S> {
             frame_pointer: saved(registers.frame_pointer),
         })
     }
+
+    fn reserves_frame_pointer(&self, registers: Registers) -> bool {
+        let [pointer, link] = [registers.frame_pointer, registers.link].map(|n| Register(n.into()));
+        let mut context = UnwindContext::new();
+        self.entries.values().all(|entry| {
+            let Ok(mut rows) = entry.rows(&self.section, &self.bases, &mut context) else {
+                return false;
+            };
+            // A function can change the register only if it saves it.
+            let mut is_saved = false;
+            while let Ok(Some(row)) = rows.next_row() {
+                is_saved |= matches!(row.register(pointer), RegisterRule::Offset(_));
+                if let CfaRule::RegisterAndOffset { register, offset } = *row.cfa()
+                    && let RegisterRule::Offset(slot) = row.register(link)
+                    && register == pointer
+                    && offset.checked_add(slot) == Some((-registers.link_to_frame_pointer).into())
+                {
+                    return true;
+                }
+            }
+            !is_saved
+        })
+    }
 }
 
 /// The call frame information of a program.
 pub(in crate::decode) struct Frames {
     debug: Table<DebugFrame<Reader>>,
     eh: Table<EhFrame<Reader>>,
+    reserves_frame_pointer: OnceCell<bool>,
 }
 
 impl Frames {
@@ -117,6 +142,7 @@ impl Frames {
         Frames {
             debug: Table::new(debug, BaseAddresses::default()),
             eh: Table::new(eh, BaseAddresses::default().set_eh_frame(address)),
+            reserves_frame_pointer: OnceCell::new(),
         }
     }
 
@@ -128,5 +154,12 @@ impl Frames {
     pub(in crate::decode) fn rule(&self, address: u32, registers: Registers) -> Option<Rule> {
         let rule = self.debug.rule(address, registers);
         rule.or_else(|| self.eh.rule(address, registers))
+    }
+
+    pub(super) fn reserves_frame_pointer(&self, registers: Registers) -> bool {
+        *self.reserves_frame_pointer.get_or_init(|| {
+            self.debug.reserves_frame_pointer(registers)
+                && self.eh.reserves_frame_pointer(registers)
+        })
     }
 }

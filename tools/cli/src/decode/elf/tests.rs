@@ -239,6 +239,33 @@ fn a_link_register_is_a_caller_only_if_the_function_returns_to_it() {
 }
 
 #[test]
+fn an_overflow_follows_the_frame_pointer_only_if_no_function_has_another_use_for_it() {
+    // The entries of a lost site, and of a return address that the frame pointer leads to.
+    const OUTER: u32 = 3 << 20;
+    const LINK: u32 = 128 << 20;
+    // The host's assembler requires multiples of 8. A frame pointer is 4 bytes below the link.
+    let saves = ".cfi_offset 7, -16; .cfi_offset 14, -8";
+    for (directives, has_caller) in [
+        ("nop".to_owned(), true),
+        (format!("{saves}; .cfi_def_cfa 7, 12"), true),
+        (format!("{saves}; .cfi_def_cfa 7, 24"), false),
+        (format!("{saves}; .cfi_def_cfa 13, 12"), false),
+    ] {
+        let body = format!(r#"__asm__("{directives}; nop");"#);
+        let program = Program::compile("-g", 7, "Dry", &body);
+        let overflow = Record {
+            status: Status::from_code(boot::STACK_OVERFLOW),
+            backtrace: Backtrace::new(&[OUTER, LINK | (program.address("call") + 2) >> 1]),
+            firmware: error(program.image()).firmware,
+            ..fault(0, 0)
+        };
+        let decoded = decode(Style::Plain, &install(&[&program]).1, false, &[overflow]).unwrap();
+        let output = decoded.output();
+        assert_eq!(output.contains("from caller"), has_caller, "{output}");
+    }
+}
+
+#[test]
 fn a_rust_panic_takes_its_function_from_its_site() {
     for (line, end) in [
         (8, " 1 in caller at pump\\u{1b}.c:8\n"),
