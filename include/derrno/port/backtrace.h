@@ -42,6 +42,11 @@ enum {
 // The innermost function may have no frame, or half of one, so this many entries omit no pointer.
 #define DERRNO_INNERMOST_ENTRIES_ 6u
 
+// The return address of a task's first function, which follows no call, or 0 if it is not known.
+#ifndef DERRNO_TASK_RETURN_ADDRESS_
+#define DERRNO_TASK_RETURN_ADDRESS_() 0u
+#endif
+
 struct derrno_backtrace_ {
     size_t length;
     uintptr_t position; // the address of the last word that was kept
@@ -118,6 +123,7 @@ static inline uintptr_t derrno_follow_(uintptr_t pointer, uintptr_t at, uintptr_
 // Frame pointers would double the number of entries, so the usual ones are implied by a tag.
 static inline void derrno_scan_(struct derrno_backtrace_ *backtrace, uintptr_t at, uintptr_t end,
                                 uintptr_t r7, uintptr_t limit) {
+    const uint32_t task_return = DERRNO_TASK_RETURN_ADDRESS_();
     uintptr_t link = 0;
     size_t outer = backtrace->length + DERRNO_INNERMOST_ENTRIES_;
     // Between two of Clang's frames, there may be one of the C library. Other return addresses
@@ -141,7 +147,7 @@ static inline void derrno_scan_(struct derrno_backtrace_ *backtrace, uintptr_t a
             continue;
         } else if (precedes_return && word == at + 8) {
             tag = DERRNO_TAG_FRAME_, value = next, at += 4;
-        } else if (derrno_is_return_address_(word)) {
+        } else if (derrno_is_return_address_(word) || (task_return != 0 && word == task_return)) {
             tag = DERRNO_TAG_CODE_;
         } else if (DERRNO_IS_EXC_RETURN_(word)) {
             value = word << 2 | 2;

@@ -66,6 +66,24 @@ static inline void derrno_freertos_sleep_ms_(uint32_t ms) {
 // xTaskCreate() allocates a task's control block right after its stack.
 #define DERRNO_TASK_STACK_BOUND_() DERRNO_ADDRESS_(xTaskGetCurrentTaskHandle())
 #endif
+// The kernel does not export the function to which a task would return, so this lets it prepare the
+// registers of a new task, and reads the link register. With an MPU or pointer authentication, that
+// would involve more than the buffer.
+#if !portUSING_MPU_WRAPPERS && !(defined configENABLE_PAC && configENABLE_PAC)
+static __attribute__((noinline, unused)) uint32_t derrno_task_return_address_(void) {
+    enum { WORDS = 32, LR_FROM_TOP = 3 }; // the kernel's ports write at most 19 words
+    StackType_t stack[WORDS];
+#if defined portHAS_STACK_OVERFLOW_CHECKING && portHAS_STACK_OVERFLOW_CHECKING
+    pxPortInitialiseStack(stack + WORDS, stack, NULL, NULL);
+#else
+    pxPortInitialiseStack(stack + WORDS, NULL, NULL);
+#endif
+    return stack[WORDS - LR_FROM_TOP];
+}
+#define DERRNO_TASK_RETURN_ADDRESS_() derrno_task_return_address_()
+#endif
+#define DERRNO_NAME_TASK_(crash) \
+    derrno_attach_message_(crash, pcTaskGetName(NULL), configMAX_TASK_NAME_LEN)
 #include <derrno/port/cortex_m.h>
 
 // Defines the hook that configCHECK_FOR_STACK_OVERFLOW requires. `name` must be

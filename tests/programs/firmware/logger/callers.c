@@ -77,6 +77,13 @@ FUNCTION smash(void) {
     KEEP(0);
 }
 
+FUNCTION smash_and_crash(void) {
+    char buffer[8], *volatile bytes = buffer;
+    memset(bytes, 0x41, 40);
+    crash();
+    KEEP(0);
+}
+
 FUNCTION panic(void) {
     DERRNO_LOG_PANIC();
     board_reset();
@@ -135,7 +142,7 @@ CALLER(overflow, (save_settings(), use_large_buffer()))
 #endif
 
 static void (*const cases[])(void) = {
-    show,    shell, with_alloca, call_null, smash, fault_in_handler, panic_in_handler,
+    show, shell, with_alloca, call_null, smash, smash_and_crash, fault_in_handler, panic_in_handler,
     recurse,
 #ifndef WITH_FREERTOS
     nest_handlers, overflow,

@@ -13,12 +13,13 @@ use super::crashes::as_recommended;
 const FPU: &str = "-mfloat-abi=hard -mfpu=fpv4-sp-d16";
 
 /// The functions of each crash in callers.c, as far as `run`. `!` marks an interrupted one.
-const CASES: [&str; 10] = [
+const CASES: [&str; 11] = [
     "spi_send i2c_write show",
     "spi_send i2c_write shell",
     "spi_send crash with_alloca",
     "call_null",
     UNKNOWN,
+    SMASHED,
     "spi_send crash TIMER0_Handler !pend fault_in_handler",
     "panic TIMER0_Handler !pend_unaligned panic_in_handler",
     RECURSION,
@@ -26,6 +27,7 @@ const CASES: [&str; 10] = [
     UNKNOWN,
 ];
 const UNKNOWN: &str = "";
+const SMASHED: &str = "spi_send crash smash_and_crash";
 const RECURSION: &str = "recurse";
 
 fn build(name: &str, cpu: &str, flags: &[String]) -> PathBuf {
@@ -45,7 +47,7 @@ pub(super) fn decode(elf: &Path, log: &Path, options: &[&str]) -> Vec<Value> {
     Vec::from_iter(records.filter(|record: &Value| record["severity"] == "fatal"))
 }
 
-fn crashes(board: &Board, elf: &Path) -> Vec<Value> {
+pub(super) fn crashes(board: &Board, elf: &Path) -> Vec<Value> {
     // `Board::run` names its scratch directory after the program.
     let name = elf.parent().and_then(Path::file_name).expect("a directory");
     let (copy, log) = (elf.with_file_name(name), elf.with_extension("serial"));
@@ -55,7 +57,7 @@ fn crashes(board: &Board, elf: &Path) -> Vec<Value> {
 }
 
 /// Returns the function of a crash and its callers. Those of a recursion are listed once.
-fn functions(crash: &Value) -> String {
+pub(super) fn functions(crash: &Value) -> String {
     let callers = crash["backtrace"].as_array().expect("a list");
     let frames = [&crash["location"]].into_iter().chain(callers);
     let mut names = Vec::from_iter(frames.filter_map(|frame| {
@@ -82,11 +84,12 @@ fn the_callers_are_exact_through_handlers_fpu_frames_and_task_stacks() {
         ("m3", "cortex-m3", m3, words("-O2 -flto")),
         ("m4", "cortex-m4", m4, words(FPU)),
         ("m3-task", "cortex-m3", m3, with_port("ARM_CM3", "")),
+        ("m3-O0-task", "cortex-m3", m3, with_port("ARM_CM3", "-O0")),
         ("m4-task", "cortex-m4", m4, with_port("ARM_CM4F", FPU)),
     ] {
         let (elf, is_task) = (build(name, cpu, &flags), name.ends_with("task"));
         let crashes = crashes(board, &elf);
-        assert_eq!(crashes.len(), if is_task { 8 } else { 10 }, "{name}");
+        assert_eq!(crashes.len(), if is_task { 9 } else { 11 }, "{name}");
         let outer = if is_task {
             "run"
         } else {
@@ -94,12 +97,16 @@ fn the_callers_are_exact_through_handlers_fpu_frames_and_task_stacks() {
         };
         for (crash, case) in crashes.iter().zip(CASES) {
             let (shown, all) = (functions(crash), format!("{case} {outer}"));
+            let has_note = crash["backtrace_end"].is_string();
             let is_right = match case {
-                UNKNOWN => shown.is_empty() && crash["backtrace_end"].is_string(),
-                RECURSION => shown.starts_with(case) && all.starts_with(&shown),
-                _ => shown == all && (is_task || crash["backtrace_end"].is_null()),
+                UNKNOWN | SMASHED => shown == case && has_note,
+                // Only the kernel notices the overflow while there is room for the registers.
+                RECURSION => all.starts_with(&shown) && (shown.starts_with(case) || !is_task),
+                _ => shown == all && !has_note,
             };
             assert!(is_right, "{name}: `{shown}` instead of `{all}`:\n{crash}");
+            let task = (is_task && case == RECURSION).then_some("task");
+            assert_eq!(crash["crash_message"].as_str(), task, "{name}: {crash}");
         }
         let groups = decode(&elf, &elf.with_extension("serial"), &["--group"]);
         let mut overflows = groups

@@ -76,8 +76,7 @@ impl Display for Stop {
                  pointers make it do so"
             }
             Stop::NoReturnAddress => {
-                "there is no return address, which is normal for a task's first function; anywhere \
-                 else, the stack was overwritten or could not be read"
+                "the return address is missing, so the stack was overwritten or could not be read"
             }
             Stop::WrongCall => "the next return address is not that of a call to this function",
             Stop::OutsideCode => {
@@ -94,7 +93,7 @@ impl Display for Stop {
 pub(super) struct Backtrace {
     /// Innermost first.
     pub(super) callers: Vec<Caller>,
-    /// `None` if the callers reach `main` or the reset handler.
+    /// `None` if the callers reach `main`, the reset handler or the first function of a task.
     pub(super) stop: Option<Stop>,
 }
 
@@ -205,9 +204,9 @@ impl Unwinder<'_> {
                 break;
             }
             match self.step(frame, state) {
-                Ok(next) => (frame, state) = next,
-                Err(reason) => {
-                    stop = Some(reason);
+                Ok(Some(next)) => (frame, state) = next,
+                end => {
+                    stop = end.err();
                     break;
                 }
             }
@@ -220,8 +219,8 @@ impl Unwinder<'_> {
         Backtrace { callers, stop }
     }
 
-    /// Returns the caller of a frame, and its registers.
-    fn step(&self, frame: Caller, state: State) -> Result<(Caller, State), Stop> {
+    /// Returns the caller of a frame, and its registers, or `None` if it is the first of a task.
+    fn step(&self, frame: Caller, state: State) -> Result<Option<(Caller, State)>, Stop> {
         let state = match frame.is_interrupted {
             true => self.leave_interrupted(frame.address, state)?,
             false => self.leave_call(
@@ -233,7 +232,10 @@ impl Unwinder<'_> {
             )?,
         };
         if let Some(exc_return) = self.exc_return(state.link) {
-            return self.leave_exception(exc_return, state);
+            return self.leave_exception(exc_return, state).map(Some);
+        }
+        if self.is_task_exit(state.link) {
+            return Ok(None);
         }
         let call = self.call_before(state.link).ok_or(self.missing(state.sp))?;
         if !self.elf.may_reach(call, Some(frame.address)) {
@@ -243,7 +245,16 @@ impl Unwinder<'_> {
             address: call.address,
             is_interrupted: false,
         };
-        Ok((caller, state))
+        Ok(Some((caller, state)))
+    }
+
+    fn is_task_exit(&self, word: Option<Word>) -> bool {
+        let is_exit = |address| self.elf.is_task_exit(address).then_some(());
+        match word {
+            Some(Word::Whole(address)) => is_exit(address & !self.registers.thumb_bit).is_some(),
+            Some(Word::Code(low)) => self.elf.only_address(low, is_exit).is_some(),
+            _ => false,
+        }
     }
 
     /// Explains why a word below `end` is not known.

@@ -44,8 +44,17 @@ impl Elf {
             .is_some_and(|function| function.start == entry)
     }
 
+    /// Returns whether an address is in `main`, or in the function that starts Zephyr's threads.
     pub(in crate::decode) fn is_main(&self, address: u32) -> bool {
-        self.symbol(address).is_some_and(|(_, name)| name == "main")
+        self.symbol(address)
+            .is_some_and(|(_, name)| matches!(name, "main" | "z_thread_entry"))
+    }
+
+    /// Returns whether an address is the one to which a FreeRTOS task would return.
+    pub(in crate::decode) fn is_task_exit(&self, address: u32) -> bool {
+        self.symbol(address).is_some_and(|(function, name)| {
+            function.start == address && name.starts_with("prvTaskExitError")
+        })
     }
 
     /// Returns whether an address is in one of the compiler's helpers, such as `__aeabi_memcpy` or
