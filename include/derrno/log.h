@@ -64,8 +64,9 @@ struct derrno_text_frame {
 // code are merged.
 #define DERRNO_LOG(...) DERRNO_LOG_SELECT_(__VA_ARGS__)
 
-// Logs boot:PANIC with the line number and the call site. The Cortex-M port adds a backtrace. Use
-// this macro when an assertion fails, and then reset the processor.
+// Logs boot:PANIC with the line number and the call site. Use this macro when an assertion fails,
+// and then reset the processor. The Cortex-M port adds a backtrace, and runs on its crash stack, so
+// the caller's stack may be nearly full.
 #define DERRNO_LOG_PANIC() \
     do { \
         derrno_log_panic_(__LINE__, NULL); \
@@ -267,15 +268,17 @@ void derrno_log_unlock_(uint32_t state);
 void derrno_log_at_(struct derrno_status code, const uint32_t *args, uint32_t site);
 void derrno_log_here_(struct derrno_status code, const uint32_t *args);
 uint32_t derrno_log_panic_(uint32_t line, const char *file);
+// Attaches at most `limit` bytes of a string to a crash, unless that crash was merged into an
+// earlier record. Every 16 bytes take one slot.
+void derrno_log_message_(uint32_t crash, const char *text, size_t limit);
 // Repairs the journal, and logs a fatal boot code. `backtrace` may be NULL if `length` is 0.
 // Returns a handle for derrno_log_message_().
 uint32_t derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,
                            const uint32_t *backtrace, size_t length);
 void derrno_log_date_(const uint32_t *args);
 
-// Attaches at most `limit` bytes of a string to a crash, unless that crash was merged into an
-// earlier record. Every 16 bytes take one slot.
-static inline void derrno_log_message_(uint32_t crash, const char *text, size_t limit) {
+// The body of derrno_log_message_().
+static inline void derrno_attach_message_(uint32_t crash, const char *text, size_t limit) {
     const uint32_t state = derrno_log_lock_();
     derrno_journal_message(derrno_journal, derrno_log_slots_, crash, text, limit);
     derrno_log_unlock_(state);
@@ -284,12 +287,16 @@ static inline void derrno_log_message_(uint32_t crash, const char *text, size_t 
 // The lowest tag of a backtrace's entries that hold an address in the code.
 #define DERRNO_TAG_CODE_ 64u
 
-// Defines derrno_log_panic_(). A port that can record a backtrace redefines this macro.
+// Defines derrno_log_panic_() and derrno_log_message_(). A port that can record a backtrace
+// redefines this macro.
 #define DERRNO_DEFINE_PANIC_() \
     DERRNO_NOINLINE_ uint32_t derrno_log_panic_(uint32_t line, const char *file) { \
         return derrno_log_exception_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), line, \
                                      DERRNO_CAST(uint32_t, DERRNO_ADDRESS_(file)), 0, \
                                      DERRNO_ARCHITECTURE_, NULL, 0); \
+    } \
+    void derrno_log_message_(uint32_t crash, const char *text, size_t limit) { \
+        derrno_attach_message_(crash, text, limit); \
     }
 
 // The low bits of a crash's identity: whether the linker script lacks the symbols that a backtrace

@@ -5,7 +5,8 @@
 //
 // The lock masks interrupts with PRIMASK, so it works in privileged thread mode and in every
 // interrupt handler. It cannot mask NMI or HardFault; those handlers may log only if they then
-// reset the processor, as the handlers below do.
+// reset the processor, as the handlers below do. A lock of your own must not unmask interrupts that
+// were masked before it was taken.
 //
 // Backtraces and the detection of a stack overflow need the memory layout in derrno's firmware
 // guide, and these symbols from the linker script. Without them, `derrno decode` says that they are
@@ -14,6 +15,7 @@
 //     derrno_code_start, derrno_code_end      the program's code
 //     derrno_stack_bottom, derrno_stack_top   the main stack, at the start of RAM
 //     derrno_ram_end                          the end of that RAM, if it also holds task stacks
+//     derrno_bank_start, derrno_bank_end      a second bank of RAM, if it holds task stacks
 //
 // To choose how much of the stack is kept, define DERRNO_BACKTRACE_WORDS as 12, 28, 44 or 60.
 #ifndef DERRNO_PORT_CORTEX_M_H
@@ -120,8 +122,8 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
     } \
     struct derrno_semicolon_
 
-// The size in bytes of the stack that the handlers share, as a multiple of 8 without a suffix. They
-// have their own stack because the main stack may be full. DERRNO_NOW_MS() runs on it too.
+// The size in bytes of the stack on which faults and panics are logged, as a multiple of 8 without
+// a suffix. The stack of the code that crashed may be full. DERRNO_NOW_MS() runs on this one too.
 #ifndef DERRNO_CRASH_STACK
 #ifdef __OPTIMIZE__
 #define DERRNO_CRASH_STACK (464 + 4 * DERRNO_BACKTRACE_WORDS)
@@ -134,17 +136,22 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
 
 #define DERRNO_MMFAR_VALID_ 0x80u
 #define DERRNO_BFAR_VALID_ 0x8000u
-#define DERRNO_STACKING_FAILED_ 0x101010u // STKOF, STKERR or MSTKERR
-#define DERRNO_USED_PROCESS_STACK_ 0x04u  // in EXC_RETURN
-#define DERRNO_HAS_NO_FPU_FRAME_ 0x10u    // in EXC_RETURN
-#define DERRNO_FRAME_IS_PADDED_ 0x200u    // in the stacked xPSR
+#define DERRNO_STACKING_FAILED_ 0x1010u  // STKERR or MSTKERR
+#define DERRNO_LIMIT_EXCEEDED_ 0x100000u // STKOF
+#define DERRNO_USED_PROCESS_STACK_ 0x04u // in EXC_RETURN
+#define DERRNO_HAS_NO_FPU_FRAME_ 0x10u   // in EXC_RETURN
+#define DERRNO_FRAME_IS_PADDED_ 0x200u   // in the stacked xPSR
 #define DERRNO_FPU_FRAME_SIZE_ 72u
 #define DERRNO_LARGEST_PUSH_ 64u // vpush {d8-d15}
-#define DERRNO_LARGE_FRAME_ 256u
 
 // An address above the running task's stack, or 0 if none is known.
 #ifndef DERRNO_TASK_STACK_BOUND_
 #define DERRNO_TASK_STACK_BOUND_() 0u
+#endif
+
+// Makes the running task's name the message of a crash.
+#ifndef DERRNO_NAME_TASK_
+#define DERRNO_NAME_TASK_(crash) (void)(crash)
 #endif
 
 // The registers that the processor pushes when it takes an exception.
@@ -153,7 +160,7 @@ struct derrno_exception_frame_ {
 };
 
 __attribute__((weak)) extern uint32_t derrno_code_start[], derrno_code_end[], derrno_stack_bottom[],
-    derrno_stack_top[], derrno_ram_end[];
+    derrno_stack_top[], derrno_ram_end[], derrno_bank_start[], derrno_bank_end[];
 
 static inline bool derrno_is_in_code_(uintptr_t address) {
     return address >= DERRNO_ADDRESS_(derrno_code_start) + 4 &&
@@ -165,34 +172,36 @@ static inline bool derrno_is_in_code_(uintptr_t address) {
 // Returns an address above the stack that `sp` points into, or 0 if that is not in the RAM that the
 // linker script has described.
 static inline uintptr_t derrno_stack_end_(uintptr_t sp) {
-    uintptr_t end = DERRNO_ADDRESS_(derrno_stack_top);
-    if (sp > end) {
+    uintptr_t start = DERRNO_ADDRESS_(derrno_stack_bottom), end = DERRNO_ADDRESS_(derrno_stack_top);
+    if (sp < start || sp > end) {
         const uintptr_t bound = DERRNO_TASK_STACK_BOUND_();
         end = DERRNO_ADDRESS_(derrno_ram_end);
+        if (sp < start || sp > end) {
+            start = DERRNO_ADDRESS_(derrno_bank_start);
+            end = DERRNO_ADDRESS_(derrno_bank_end);
+        }
         if (bound >= sp && bound < end) end = bound;
     }
-    return sp >= DERRNO_ADDRESS_(derrno_stack_bottom) && sp <= end && sp % 4 == 0 ? end : 0;
+    return start != 0 && sp >= start && sp <= end && sp % 4 == 0 ? end : 0;
 }
 
 // Records the stack at `sp`, given the frame pointer's register. Returns the flags of the identity.
 static inline uint32_t derrno_capture_(struct derrno_backtrace_ *backtrace, uint32_t marker,
                                        uintptr_t sp, uintptr_t r7) {
-    const uintptr_t top = DERRNO_ADDRESS_(derrno_stack_top);
-    uintptr_t psp, end, limit;
+    const uintptr_t end = derrno_stack_end_(sp);
+    uintptr_t psp, task_end = 0, limit;
     derrno_begin_(backtrace, marker, sp);
-    if (DERRNO_ADDRESS_(derrno_code_end) == 0 || DERRNO_ADDRESS_(derrno_stack_bottom) == 0 ||
-        top == 0 || (sp > top && DERRNO_ADDRESS_(derrno_ram_end) == 0))
+    if (DERRNO_ADDRESS_(derrno_code_end) == 0 || end == 0)
         return DERRNO_STATUS_CFSR_ | DERRNO_LACKS_SYMBOLS_;
     __asm__ volatile("mrs %0, psp" : "=r"(psp));
-    end = derrno_stack_end_(sp);
     // A handler may have interrupted a task.
-    limit = end == top && psp > top && marker != DERRNO_MARK_OUTER_ ? derrno_stack_end_(psp) : 0;
-    if (limit == 0) limit = end;
+    if (end == DERRNO_ADDRESS_(derrno_stack_top)) task_end = derrno_stack_end_(psp);
+    limit = task_end > end ? task_end : end;
     if (r7 >= sp && r7 <= limit) derrno_append_(backtrace, DERRNO_MARK_FRAME_POINTER_, r7);
     derrno_scan_(backtrace, sp, end, r7, limit);
-    if (limit != end) {
+    if (task_end != 0 && task_end != end) {
         derrno_move_to_(backtrace, DERRNO_MARK_PROCESS_STACK_, psp);
-        derrno_scan_(backtrace, psp, limit, 0, limit);
+        derrno_scan_(backtrace, psp, task_end, 0, task_end);
     }
     return DERRNO_STATUS_CFSR_;
 }
@@ -203,22 +212,75 @@ static inline uint32_t derrno_capture_(struct derrno_backtrace_ *backtrace, uint
 #else
 #define DERRNO_NAKED_ __attribute__((naked))
 #endif
+#define DERRNO_UNUSED_ __attribute__((unused))
 
-// The naked function passes on the caller's r7 and lr, which end at the caller's stack pointer.
+#define DERRNO_QUOTE_(text) #text
+#define DERRNO_QUOTE_VALUE_(macro) DERRNO_QUOTE_(macro)
+
+// Assembly that ends a function with the label 2, which holds the top of the crash stack.
+#define DERRNO_CRASH_STACK_LITERAL_ \
+    ".comm derrno_crash_stack_, " DERRNO_QUOTE_VALUE_(DERRNO_CRASH_STACK) ", 8\n\t" \
+    ".balign 4\n" \
+    "2:\t.word derrno_crash_stack_ + " DERRNO_QUOTE_VALUE_(DERRNO_CRASH_STACK)
+
+// Armv8-M has a limit for each stack pointer, which may forbid the use of the crash stack.
+#if __ARM_ARCH >= 8
+#define DERRNO_IF_LIMITED_(assembly) assembly "\n\t"
+#else
+#define DERRNO_IF_LIMITED_(assembly)
+#endif
+
+// The registers that DERRNO_CALL_ON_CRASH_STACK_ pushes. They end at the caller's stack pointer.
+struct derrno_saved_registers_ {
+    uint32_t r4_to_r6[3], r7, lr;
+};
+
+// The body of a naked function that calls `function` on the crash stack, with interrupts masked. It
+// passes on its first three arguments, followed by a pointer to the saved registers.
+#define DERRNO_CALL_ON_CRASH_STACK_(function) \
+    __asm__ volatile( \
+        ".syntax unified\n\t" \
+        "push {r4-r7, lr}\n\t" \
+        "mrs r4, primask\n\t" \
+        "cpsid i\n\t" \
+        DERRNO_IF_LIMITED_("mrs r6, msplim\n\tmrs r7, psplim") \
+        DERRNO_IF_LIMITED_("movs r3, #0\n\tmsr msplim, r3\n\tmsr psplim, r3") \
+        "mov r5, sp\n\t" \
+        "ldr r3, 2f\n\t" \
+        "mov sp, r3\n\t" \
+        "mov r3, r5\n\t" \
+        "bl " #function "\n\t" \
+        "mov sp, r5\n\t" \
+        DERRNO_IF_LIMITED_("msr msplim, r6\n\tmsr psplim, r7") \
+        "msr primask, r4\n\t" \
+        "pop {r4-r7, pc}\n\t" DERRNO_CRASH_STACK_LITERAL_)
+
 #undef DERRNO_DEFINE_PANIC_
 #define DERRNO_DEFINE_PANIC_() \
-    DERRNO_HANDLER_LINKAGE_ uint32_t derrno_log_caller_(uint32_t, uint32_t, const uint32_t *); \
-    __attribute__((used)) uint32_t derrno_log_caller_(uint32_t line, uint32_t file, \
-                                                      const uint32_t *saved) { \
+    DERRNO_HANDLER_LINKAGE_ uint32_t derrno_log_caller_(uint32_t, uint32_t, uint32_t, \
+                                                        const struct derrno_saved_registers_ *); \
+    DERRNO_HANDLER_LINKAGE_ void derrno_log_text_of_(uint32_t, const char *, size_t); \
+    __attribute__((used)) uint32_t derrno_log_caller_( \
+        uint32_t line, uint32_t file, DERRNO_UNUSED_ uint32_t r2, \
+        const struct derrno_saved_registers_ *saved) { \
         struct derrno_backtrace_ backtrace; \
         const uint32_t flags = \
-            derrno_capture_(&backtrace, DERRNO_MARK_CALL_, DERRNO_ADDRESS_(saved + 2), saved[0]); \
-        return derrno_log_exception_(DERRNO_BOOT_PANIC, (saved[1] - 2) & ~1u, line, file, 0, \
+            derrno_capture_(&backtrace, DERRNO_MARK_CALL_, DERRNO_ADDRESS_(saved + 1), saved->r7); \
+        return derrno_log_exception_(DERRNO_BOOT_PANIC, (saved->lr - 2) & ~1u, line, file, 0, \
                                      flags, backtrace.entries, backtrace.length); \
     } \
-    DERRNO_NAKED_ uint32_t derrno_log_panic_(__attribute__((unused)) uint32_t line, \
-                                             __attribute__((unused)) const char *file) { \
-        __asm__ volatile("push {r7, lr}\n\tmov r2, sp\n\tbl derrno_log_caller_\n\tpop {r7, pc}"); \
+    __attribute__((used)) void derrno_log_text_of_(uint32_t crash, const char *text, \
+                                                   size_t limit) { \
+        derrno_attach_message_(crash, text, limit); \
+    } \
+    DERRNO_NAKED_ uint32_t derrno_log_panic_(DERRNO_UNUSED_ uint32_t line, \
+                                             DERRNO_UNUSED_ const char *file) { \
+        DERRNO_CALL_ON_CRASH_STACK_(derrno_log_caller_); \
+    } \
+    DERRNO_NAKED_ void derrno_log_message_(DERRNO_UNUSED_ uint32_t crash, \
+                                           DERRNO_UNUSED_ const char *text, \
+                                           DERRNO_UNUSED_ size_t limit) { \
+        DERRNO_CALL_ON_CRASH_STACK_(derrno_log_text_of_); \
     }
 
 static inline __attribute__((noreturn)) void derrno_system_reset_(void) {
@@ -227,39 +289,44 @@ static inline __attribute__((noreturn)) void derrno_system_reset_(void) {
     for (;;) __asm__ volatile("dsb");
 }
 
-// Logs the exception whose frame is at `sp`, and resets the processor.
+// Logs the exception whose frame is at `sp`, and resets the processor. Only Armv8-M uses `limit`,
+// which is the limit of that stack pointer.
 static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uint32_t exc_return,
-                                                               uintptr_t r7, int32_t code) {
+                                                               uintptr_t r7, uintptr_t limit,
+                                                               int32_t code) {
     const struct derrno_exception_frame_ *frame =
         DERRNO_REINTERPRET_(const struct derrno_exception_frame_ *, sp);
     const uintptr_t bottom = DERRNO_ADDRESS_(derrno_stack_bottom);
-    const uintptr_t top = DERRNO_ADDRESS_(derrno_stack_top);
+    const bool is_task = (exc_return & DERRNO_USED_PROCESS_STACK_) != 0;
     // A push that faults leaves the stack pointer unchanged, so the frame may still have fit.
-    bool is_full = sp + sizeof *frame < bottom + DERRNO_LARGEST_PUSH_;
-    uint32_t pc = 0, lr = 0, status = 0, address = 0, flags;
+    bool is_full = sp + sizeof *frame < bottom + DERRNO_LARGEST_PUSH_, lacks_frame = sp < bottom;
+    uint32_t pc = 0, lr = 0, status = 0, address = 0, flags, crash;
     struct derrno_backtrace_ backtrace;
 #if __ARM_ARCH_ISA_THUMB == 2
     status = DERRNO_REGISTER_(0xe000ed28u); // CFSR
     if (status & DERRNO_BFAR_VALID_) address = DERRNO_REGISTER_(0xe000ed38u);
     if (status & DERRNO_MMFAR_VALID_) address = DERRNO_REGISTER_(0xe000ed34u);
     // A task's stack may be in a lower bank of RAM.
-    if ((exc_return & DERRNO_USED_PROCESS_STACK_) && sp < bottom)
-        is_full = (status & DERRNO_STACKING_FAILED_) != 0;
+    if (is_task && sp < bottom) is_full = lacks_frame = false;
+    if (status & DERRNO_STACKING_FAILED_) lacks_frame = true;
+    if (!(status & DERRNO_LIMIT_EXCEEDED_)) limit = 0; // the frame may have fit exactly
+#else
+    // Without CFSR, only the linker script can tell a lower bank of RAM from an overflow.
+    if (sp >= DERRNO_ADDRESS_(derrno_bank_start) && sp < DERRNO_ADDRESS_(derrno_bank_end))
+        is_full = lacks_frame = false;
 #endif
+    // If the frame does not fit above the limit, the processor sets the stack pointer to the limit.
+    if (__ARM_ARCH >= 8 && sp == limit) lacks_frame = true;
 #ifdef __ARM_FP
     // Clears FPCCR.LSPACT, so that the FPU does not save its registers to a full stack.
     DERRNO_REGISTER_(0xe000ef34u) = DERRNO_REGISTER_(0xe000ef34u) & ~1u;
 #endif
-    if (is_full || (status & DERRNO_STACKING_FAILED_)) code = DERRNO_BOOT_STACK_OVERFLOW;
-    if ((is_full && sp < bottom) || (status & DERRNO_STACKING_FAILED_)) {
-        // Without the registers, the host can only find the chain that starts at the reset handler,
-        // so this keeps as much of the top of the stack as fits. A single large frame may cover
-        // finished calls that still join that chain, so then it keeps nothing.
-        uintptr_t start = is_full && sp + DERRNO_LARGE_FRAME_ >= bottom ? bottom : top;
-        do {
-            flags = derrno_capture_(&backtrace, DERRNO_MARK_OUTER_, start, 0);
-            start += ((top - start) / 32 + 1) * 4;
-        } while (backtrace.length == DERRNO_BACKTRACE_WORDS && start < top);
+    if (is_full || lacks_frame || (status & DERRNO_LIMIT_EXCEEDED_))
+        code = DERRNO_BOOT_STACK_OVERFLOW;
+    if (lacks_frame) {
+        // No caller can be proved, but the stack pointer keeps different tasks apart.
+        derrno_begin_(&backtrace, DERRNO_MARK_OUTER_, sp);
+        flags = DERRNO_STATUS_CFSR_;
     } else {
         pc = frame->pc;
         lr = frame->lr;
@@ -268,45 +335,35 @@ static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uin
         flags = derrno_capture_(&backtrace, DERRNO_MARK_INTERRUPTED_, sp, r7);
     }
     if (code == DERRNO_BOOT_WATCHDOG) status = address = 0; // the task is not known
-    derrno_log_exception_(code, pc, status, lr, address, flags, backtrace.entries,
-                          backtrace.length);
+    crash = derrno_log_exception_(code, pc, status, lr, address, flags, backtrace.entries,
+                                  backtrace.length);
+    if (is_task && code == DERRNO_BOOT_STACK_OVERFLOW) DERRNO_NAME_TASK_(crash);
     derrno_system_reset_();
 }
 
-#define DERRNO_QUOTE_(text) #text
-#define DERRNO_QUOTE_VALUE_(macro) DERRNO_QUOTE_(macro)
-
-#if __ARM_ARCH >= 8 && __ARM_ARCH_ISA_THUMB == 2
-#define DERRNO_CLEAR_STACK_LIMIT_ "movs r2, #0\n\tmsr msplim, r2\n\t"
-#else
-#define DERRNO_CLEAR_STACK_LIMIT_
-#endif
-
 // Moves to the crash stack before anything is pushed, and calls derrno_exception_().
 #define DERRNO_EXCEPTION_HANDLER_(name, code) \
-    DERRNO_HANDLER_LINKAGE_ void derrno_##name##_(uintptr_t, uint32_t, uintptr_t); \
+    DERRNO_HANDLER_LINKAGE_ void derrno_##name##_(uintptr_t, uint32_t, uintptr_t, uintptr_t); \
     DERRNO_HANDLER_LINKAGE_ void name(void); \
-    __attribute__((used)) void derrno_##name##_(uintptr_t sp, uint32_t exc_return, \
-                                                uintptr_t r7) { \
-        derrno_exception_(sp, exc_return, r7, code); \
+    __attribute__((used)) void derrno_##name##_(uintptr_t sp, uint32_t exc_return, uintptr_t r7, \
+                                                uintptr_t limit) { \
+        derrno_exception_(sp, exc_return, r7, limit, code); \
     } \
     __attribute__((naked)) void name(void) { \
         __asm__ volatile( \
             ".syntax unified\n\t" \
-            ".comm derrno_crash_stack_, " DERRNO_QUOTE_VALUE_(DERRNO_CRASH_STACK) ", 8\n\t" \
             "cpsid i\n\t" \
             "movs r0, #4\n\t" \
             "mov r1, lr\n\t" \
             "tst r0, r1\n\t" \
-            "mrs r0, msp\n\t" \
+            "mrs r0, msp\n\t" DERRNO_IF_LIMITED_("mrs r3, msplim") \
             "beq 1f\n\t" \
-            "mrs r0, psp\n" \
-            "1:\t" DERRNO_CLEAR_STACK_LIMIT_ "ldr r2, 2f\n\t" \
+            "mrs r0, psp\n\t" DERRNO_IF_LIMITED_("mrs r3, psplim") \
+            "1:\t" DERRNO_IF_LIMITED_("movs r2, #0\n\tmsr msplim, r2") \
+            "ldr r2, 2f\n\t" \
             "mov sp, r2\n\t" \
             "mov r2, r7\n\t" \
-            "bl derrno_" #name "_\n\t" \
-            ".balign 4\n" \
-            "2:\t.word derrno_crash_stack_ + " DERRNO_QUOTE_VALUE_(DERRNO_CRASH_STACK)); \
+            "bl derrno_" #name "_\n\t" DERRNO_CRASH_STACK_LITERAL_); \
     } \
     struct derrno_semicolon_
 #endif

@@ -24,7 +24,10 @@
 #define DERRNO_FREERTOS_CORTEX_M_
 #endif
 
-#if defined DERRNO_IN_ISR && !defined DERRNO_LOCK
+// On a Cortex-M0 or M23, the kernel's critical section masks every interrupt anyway, and would
+// unmask them while a panic is using the crash stack.
+#if defined DERRNO_IN_ISR && !defined DERRNO_LOCK && \
+    !(defined DERRNO_FREERTOS_CORTEX_M_ && __ARM_ARCH_ISA_THUMB == 1)
 static inline uint32_t derrno_freertos_lock_(void) {
     if (DERRNO_IN_ISR()) return DERRNO_CAST(uint32_t, taskENTER_CRITICAL_FROM_ISR());
     taskENTER_CRITICAL();
@@ -87,11 +90,12 @@ static __attribute__((noinline, unused)) uint32_t derrno_task_return_address_(vo
 #include <derrno/port/cortex_m.h>
 
 // Defines the hook that configCHECK_FOR_STACK_OVERFLOW requires. `name` must be
-// vApplicationStackOverflowHook. It logs boot:STACK_OVERFLOW with a backtrace of the task, and then
-// resets the processor.
+// vApplicationStackOverflowHook. It logs boot:STACK_OVERFLOW with a backtrace of the task, and its
+// name as the message, and then resets the processor. DERRNO_FAULT_HANDLER keeps the name too, if
+// the processor detects the overflow first.
 #define DERRNO_STACK_OVERFLOW_HANDLER(name) \
     void name(TaskHandle_t task, char *task_name) { \
-        (void)task_name; \
+        (void)task_name; /* it is that of the running task */ \
         derrno_task_overflow_(DERRNO_ADDRESS_(task)); \
     } \
     struct derrno_semicolon_
@@ -106,7 +110,7 @@ static inline __attribute__((noreturn)) void derrno_task_overflow_(uintptr_t tas
     has_fpu_frame = sp - saved - r4_to_r11 - s16_to_s31 < r4_to_r11;
     derrno_exception_(sp,
                       DERRNO_USED_PROCESS_STACK_ | (has_fpu_frame ? 0 : DERRNO_HAS_NO_FPU_FRAME_),
-                      sp - saved == r4_to_r11 ? derrno_word_at_(saved + r7) : 0,
+                      sp - saved == r4_to_r11 ? derrno_word_at_(saved + r7) : 0, 0,
                       DERRNO_BOOT_STACK_OVERFLOW);
 }
 #endif
