@@ -51,6 +51,14 @@ pub static BOARDS: [Board; 4] = [
     },
 ];
 
+/// A Cortex-M33, which only runs a C program.
+pub static M33_BOARD: Board = Board {
+    machine: "mps2-an505",
+    target: "thumbv8m.main-none-eabi",
+    qemu: ARM,
+    flags: &[],
+};
+
 /// The time limit for a program. Each program normally exits within a second.
 const TIMEOUT: Duration = Duration::from_secs(120);
 

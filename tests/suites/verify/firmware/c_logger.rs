@@ -23,7 +23,7 @@ fn make(goal: &str) -> String {
 }
 
 /// Returns a path under the directory where the example unpacked FreeRTOS.
-fn upstream(path: &str) -> PathBuf {
+pub(super) fn upstream(path: &str) -> PathBuf {
     static UNPACKED: OnceLock<PathBuf> = OnceLock::new();
     let directory = UNPACKED.get_or_init(|| {
         let out = target().join("firmware/freertos");
@@ -297,7 +297,7 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
 }
 
 /// Returns the C programs in the guide.
-fn guide() -> [String; 2] {
+pub(super) fn guide() -> [String; 3] {
     let page = read("docs/FIRMWARE.md");
     let blocks: Vec<_> = page
         .split("```")
@@ -351,7 +351,7 @@ fn the_first_program_of_the_guide_runs() {
 #[test]
 fn reconnect_loop_of_the_guide_survives_an_authorization_failure() {
     let out = scratch("logger-reconnect");
-    write(&out, &[("reconnect.c", &guide()[1])]);
+    write(&out, &[("reconnect.c", &guide()[2])]);
     let flags = with_freertos(&format!("-I{}", out.display()));
     let elf = link(
         &out,

@@ -17,6 +17,7 @@ mod log;
 mod peer;
 mod ports;
 mod sizes;
+mod stacks;
 mod store;
 
 use derrno_tests::board::{
