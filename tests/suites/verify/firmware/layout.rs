@@ -1,5 +1,5 @@
-//! Links with the examples' memory layouts, but without shortening RAM to make room for the journal.
-//! The examples' own tests show that the correct layouts link.
+//! Links with the examples' memory layouts, but without shortening RAM to make room for the
+//! journal. The examples' own tests show that the correct layouts link.
 
 use std::process::Command;
 

@@ -24,9 +24,9 @@ impl Elf {
         self.frames.rule(address, self.registers()?)
     }
 
-    /// Returns whether every function either leaves the frame pointer's register alone, or points it
-    /// at its return address as LLVM does. GCC also uses that register for variables, which may point
-    /// at the frame of a finished call.
+    /// Returns whether every function either leaves the frame pointer's register alone, or points
+    /// it at its return address as LLVM does. GCC also uses that register for variables, which may
+    /// point at the frame of a finished call.
     pub(in crate::decode) fn reserves_frame_pointer(&self) -> bool {
         self.registers()
             .is_some_and(|registers| self.frames.reserves_frame_pointer(registers))
