@@ -78,10 +78,12 @@ fn a_cortex_m33_tells_assertions_from_overflows_and_names_the_task() {
         for (crash, (.., calls)) in crashes.iter().zip(expected) {
             let end = &crash["backtrace_end"];
             assert_eq!(end.is_null(), calls.contains("run"), "{name}: {crash}");
-            let blames_script = end
-                .as_str()
-                .is_some_and(|end| end.contains("linker script"));
-            assert_eq!(blames_script, calls == UNKNOWN_BANK, "{name}: {crash}");
+            let says = |what| end.as_str().is_some_and(|end| end.contains(what));
+            assert_eq!(
+                (says("linker script"), says("registers")),
+                (calls == UNKNOWN_BANK, calls.is_empty()),
+                "{name}: {crash}"
+            );
         }
     }
 }
