@@ -57,7 +57,7 @@ fn each_feature_of_the_core_and_of_the_c_library_builds_alone() {
 fn each_feature_of_the_core_builds_alone_for_firmware() {
     for feature in features("core/Cargo.toml") {
         match feature.as_str() {
-            "std" => {}
+            "std" | "custom" => {} // these need the standard library
             "embassy-net" | "embassy-net-dns" => {
                 build_for_firmware(&format!("{feature},_embassy-net-ipv4"));
             }
