@@ -6,7 +6,8 @@
 // The lock masks interrupts with PRIMASK, so it works in privileged thread mode and in every
 // interrupt handler. It cannot mask NMI or HardFault; those handlers may log only if they then
 // reset the processor, as the handlers below do. A lock of your own must not unmask interrupts that
-// were masked before it was taken.
+// were masked before it was taken. Whatever the lock, only privileged code may log a panic, because
+// interrupts must be masked while it uses the crash stack.
 //
 // Backtraces and the detection of a stack overflow need the memory layout in derrno's firmware
 // guide, and these symbols from the linker script. Without them, `derrno decode` says that they are
