@@ -64,8 +64,9 @@ struct derrno_text_frame {
 // code are merged.
 #define DERRNO_LOG(...) DERRNO_LOG_SELECT_(__VA_ARGS__)
 
-// Logs boot:PANIC with the line number and the call site. The Cortex-M port adds a backtrace. Use
-// this macro when an assertion fails, and then reset the processor.
+// Logs boot:PANIC with the line number and the call site. Use this macro when an assertion fails,
+// and then reset the processor. The Cortex-M port adds a backtrace, and runs on its crash stack, so
+// the caller's stack may be nearly full.
 #define DERRNO_LOG_PANIC() \
     do { \
         derrno_log_panic_(__LINE__, NULL); \
@@ -267,15 +268,17 @@ void derrno_log_unlock_(uint32_t state);
 void derrno_log_at_(struct derrno_status code, const uint32_t *args, uint32_t site);
 void derrno_log_here_(struct derrno_status code, const uint32_t *args);
 uint32_t derrno_log_panic_(uint32_t line, const char *file);
+// Attaches at most `limit` bytes of a string to a crash, unless that crash was merged into an
+// earlier record. Every 16 bytes take one slot.
+void derrno_log_message_(uint32_t crash, const char *text, size_t limit);
 // Repairs the journal, and logs a fatal boot code. `backtrace` may be NULL if `length` is 0.
 // Returns a handle for derrno_log_message_().
 uint32_t derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,
                            const uint32_t *backtrace, size_t length);
 void derrno_log_date_(const uint32_t *args);
 
-// Attaches at most `limit` bytes of a string to a crash, unless that crash was merged into an
-// earlier record. Every 16 bytes take one slot.
-static inline void derrno_log_message_(uint32_t crash, const char *text, size_t limit) {
+// The body of derrno_log_message_().
+static inline void derrno_attach_message_(uint32_t crash, const char *text, size_t limit) {
     const uint32_t state = derrno_log_lock_();
     derrno_journal_message(derrno_journal, derrno_log_slots_, crash, text, limit);
     derrno_log_unlock_(state);
@@ -284,12 +287,16 @@ static inline void derrno_log_message_(uint32_t crash, const char *text, size_t 
 // The lowest tag of a backtrace's entries that hold an address in the code.
 #define DERRNO_TAG_CODE_ 64u
 
-// Defines derrno_log_panic_(). A port that can record a backtrace redefines this macro.
+// Defines derrno_log_panic_() and derrno_log_message_(). A port that can record a backtrace
+// redefines this macro.
 #define DERRNO_DEFINE_PANIC_() \
     DERRNO_NOINLINE_ uint32_t derrno_log_panic_(uint32_t line, const char *file) { \
         return derrno_log_exception_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), line, \
                                      DERRNO_CAST(uint32_t, DERRNO_ADDRESS_(file)), 0, \
                                      DERRNO_ARCHITECTURE_, NULL, 0); \
+    } \
+    void derrno_log_message_(uint32_t crash, const char *text, size_t limit) { \
+        derrno_attach_message_(crash, text, limit); \
     }
 
 // The low bits of a crash's identity: whether the linker script lacks the symbols that a backtrace
@@ -395,9 +402,9 @@ static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
 // Logs a crash. `what` is the line, the status or the task, and `origin` is the file name or the
 // link register.
 //
-// The first argument tells crashes apart by `origin` and the stack pointer, which is the first
-// entry. Other entries may be left over from finished calls, and would keep repeats from merging.
-// They count only for a panic, whose site is often a handler that many callers share.
+// The first argument tells crashes apart by `origin`, the stack pointer, which is the first entry,
+// and the return addresses. Some of those are left over from finished calls, and can keep repeats
+// from merging. Without them, a record would blame one caller of a driver for the faults of all.
 static inline uint32_t derrno_log_exception_(int32_t native, uint32_t site, uint32_t what,
                                              uint32_t origin, uint32_t address, uint32_t flags,
                                              const uint32_t *backtrace, size_t length) {
@@ -406,7 +413,7 @@ static inline uint32_t derrno_log_exception_(int32_t native, uint32_t site, uint
     uint32_t args[5], hash = (is_panic ? origin ^ address : origin) * multiplier;
     size_t i;
     for (i = 0; i < length && i < DERRNO_MAX_BACKTRACE; i++)
-        if (i == 0 || (is_panic && backtrace[i] >> 20 >= DERRNO_TAG_CODE_))
+        if (i == 0 || backtrace[i] >> 20 >= DERRNO_TAG_CODE_)
             hash = (hash ^ backtrace[i]) * multiplier;
     args[0] = DERRNO_UNSIGNED_ARGS_(native == DERRNO_BOOT_WATCHDOG ? 3 : 4);
     args[1] = (hash & hash_mask) | flags;

@@ -12,10 +12,12 @@ mod crashes;
 mod defmt;
 pub(crate) mod embassy;
 mod esp32c3;
+mod layout;
 mod log;
 mod peer;
 mod ports;
 mod sizes;
+mod stacks;
 mod store;
 
 use derrno_tests::board::{
@@ -45,6 +47,11 @@ fn every_rust_program_is_free_of_panics_heap_and_state() {
             assert_no_panic_heap_or_state(&name, &board.build().join(&name));
         }
     }
+}
+
+#[test]
+fn the_features_of_the_guide_build_without_warnings() {
+    crate::features::build_for_firmware("logger,derive");
 }
 
 /// Division is not allowed because a Cortex-M0 would need a software routine for it.

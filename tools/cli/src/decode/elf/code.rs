@@ -24,6 +24,14 @@ impl Elf {
         self.frames.rule(address, self.registers()?)
     }
 
+    /// Returns whether every function either leaves the frame pointer's register alone, or points
+    /// it at its return address as LLVM does. GCC also uses that register for variables, which may
+    /// point at the frame of a finished call.
+    pub(in crate::decode) fn reserves_frame_pointer(&self) -> bool {
+        self.registers()
+            .is_some_and(|registers| self.frames.reserves_frame_pointer(registers))
+    }
+
     pub(in crate::decode) fn function(&self, address: u32) -> Option<Range<u32>> {
         let symbol = self.symbol(address).map(|(range, _)| range);
         symbol.or_else(|| self.frames.range(address))
@@ -36,8 +44,17 @@ impl Elf {
             .is_some_and(|function| function.start == entry)
     }
 
+    /// Returns whether an address is in `main`, or in the function that starts Zephyr's threads.
     pub(in crate::decode) fn is_main(&self, address: u32) -> bool {
-        self.symbol(address).is_some_and(|(_, name)| name == "main")
+        self.symbol(address)
+            .is_some_and(|(_, name)| matches!(name, "main" | "z_thread_entry"))
+    }
+
+    /// Returns whether an address is the one to which a FreeRTOS task would return.
+    pub(in crate::decode) fn is_task_exit(&self, address: u32) -> bool {
+        self.symbol(address).is_some_and(|(function, name)| {
+            function.start == address && name.starts_with("prvTaskExitError")
+        })
     }
 
     /// Returns whether an address is in one of the compiler's helpers, such as `__aeabi_memcpy` or
