@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_452bc45848c8
+#ifndef DERRNO_COPY_73a380f3821a
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 

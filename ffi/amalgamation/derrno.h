@@ -40,53 +40,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_452bc45848c8
+#if defined DERRNO_H && !defined DERRNO_COPY_73a380f3821a
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_452bc45848c8
+#define DERRNO_COPY_73a380f3821a
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_452bc45848c8
-#define derrno_sqlite_classify derrno_sqlite_classify_452bc45848c8
-#define derrno_raft_classify derrno_raft_classify_452bc45848c8
-#define derrno_from_dqlite_node derrno_from_dqlite_node_452bc45848c8
-#define derrno_from_dqlite_client derrno_from_dqlite_client_452bc45848c8
-#define derrno_ok derrno_ok_452bc45848c8
-#define derrno_no_response derrno_no_response_452bc45848c8
-#define derrno_with_text derrno_with_text_452bc45848c8
-#define derrno_classify derrno_classify_452bc45848c8
-#define derrno_lost_includes derrno_lost_includes_452bc45848c8
-#define derrno_may_retry derrno_may_retry_452bc45848c8
-#define derrno_domain derrno_domain_452bc45848c8
-#define derrno_is derrno_is_452bc45848c8
-#define derrno_version derrno_version_452bc45848c8
-#define derrno_domain_name derrno_domain_name_452bc45848c8
-#define derrno_kind_name derrno_kind_name_452bc45848c8
-#define derrno_advice_name derrno_advice_name_452bc45848c8
-#define derrno_effect_name derrno_effect_name_452bc45848c8
-#define derrno_severity_name derrno_severity_name_452bc45848c8
-#define derrno_origin_name derrno_origin_name_452bc45848c8
-#define derrno_lost_name derrno_lost_name_452bc45848c8
-#define derrno_name derrno_name_452bc45848c8
-#define derrno_format derrno_format_452bc45848c8
-#define derrno_doubt_message derrno_doubt_message_452bc45848c8
-#define derrno_request_init derrno_request_init_452bc45848c8
-#define derrno_request_outcome derrno_request_outcome_452bc45848c8
-#define derrno_request_doubt derrno_request_doubt_452bc45848c8
-#define derrno_request_stop_reason derrno_request_stop_reason_452bc45848c8
-#define derrno_request_attempts derrno_request_attempts_452bc45848c8
-#define derrno_request_lost derrno_request_lost_452bc45848c8
-#define derrno_request_lost_leader derrno_request_lost_leader_452bc45848c8
-#define derrno_request_missing_facts derrno_request_missing_facts_452bc45848c8
-#define derrno_request_poll derrno_request_poll_452bc45848c8
-#define derrno_request_report_success derrno_request_report_success_452bc45848c8
-#define derrno_request_report_failure derrno_request_report_failure_452bc45848c8
-#define derrno_request_report_verification derrno_request_report_verification_452bc45848c8
-#define derrno_request_report_misuse derrno_request_report_misuse_452bc45848c8
-#define derrno_request_cancel derrno_request_cancel_452bc45848c8
+#define derrno_dqlite_classify derrno_dqlite_classify_73a380f3821a
+#define derrno_sqlite_classify derrno_sqlite_classify_73a380f3821a
+#define derrno_raft_classify derrno_raft_classify_73a380f3821a
+#define derrno_from_dqlite_node derrno_from_dqlite_node_73a380f3821a
+#define derrno_from_dqlite_client derrno_from_dqlite_client_73a380f3821a
+#define derrno_ok derrno_ok_73a380f3821a
+#define derrno_no_response derrno_no_response_73a380f3821a
+#define derrno_with_text derrno_with_text_73a380f3821a
+#define derrno_classify derrno_classify_73a380f3821a
+#define derrno_lost_includes derrno_lost_includes_73a380f3821a
+#define derrno_may_retry derrno_may_retry_73a380f3821a
+#define derrno_domain derrno_domain_73a380f3821a
+#define derrno_is derrno_is_73a380f3821a
+#define derrno_version derrno_version_73a380f3821a
+#define derrno_domain_name derrno_domain_name_73a380f3821a
+#define derrno_kind_name derrno_kind_name_73a380f3821a
+#define derrno_advice_name derrno_advice_name_73a380f3821a
+#define derrno_effect_name derrno_effect_name_73a380f3821a
+#define derrno_severity_name derrno_severity_name_73a380f3821a
+#define derrno_origin_name derrno_origin_name_73a380f3821a
+#define derrno_lost_name derrno_lost_name_73a380f3821a
+#define derrno_name derrno_name_73a380f3821a
+#define derrno_format derrno_format_73a380f3821a
+#define derrno_doubt_message derrno_doubt_message_73a380f3821a
+#define derrno_request_init derrno_request_init_73a380f3821a
+#define derrno_request_outcome derrno_request_outcome_73a380f3821a
+#define derrno_request_doubt derrno_request_doubt_73a380f3821a
+#define derrno_request_stop_reason derrno_request_stop_reason_73a380f3821a
+#define derrno_request_attempts derrno_request_attempts_73a380f3821a
+#define derrno_request_lost derrno_request_lost_73a380f3821a
+#define derrno_request_lost_leader derrno_request_lost_leader_73a380f3821a
+#define derrno_request_missing_facts derrno_request_missing_facts_73a380f3821a
+#define derrno_request_poll derrno_request_poll_73a380f3821a
+#define derrno_request_report_success derrno_request_report_success_73a380f3821a
+#define derrno_request_report_failure derrno_request_report_failure_73a380f3821a
+#define derrno_request_report_verification derrno_request_report_verification_73a380f3821a
+#define derrno_request_report_misuse derrno_request_report_misuse_73a380f3821a
+#define derrno_request_cancel derrno_request_cancel_73a380f3821a
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -851,11 +851,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_452bc45848c8(rv, failure_code, message) \
+#define derrno_from_dqlite_client_73a380f3821a(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_452bc45848c8)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_73a380f3821a)(derrno_rv_, failure_code, message); \
     })
 #endif
 
@@ -1266,6 +1266,8 @@ struct derrno_result {
     uint32_t doubt;
     // If the request is in doubt only for want of facts, these are their DERRNO_FACT_* values.
     uint32_t missing_facts;
+    // What a ready-made call knows beyond `status`, as static text for a log, or NULL.
+    const char *note;
 };
 
 // What an event loop should do next; see derrno_retry_poll().
@@ -1550,7 +1552,8 @@ static inline struct derrno_result derrno_retry_result(const struct derrno_retry
     const uint32_t missing = derrno_request_missing_facts(&retry->request_);
     const struct derrno_result result = {
         derrno_retry_outcome(retry), derrno_retry_stop_reason(retry), derrno_retry_attempts(retry),
-        retry->status_, derrno_request_doubt(&retry->request_), missing << DERRNO_FACT_SHIFT_};
+        retry->status_, derrno_request_doubt(&retry->request_), missing << DERRNO_FACT_SHIFT_,
+        DERRNO_NULL_};
     return result;
 }
 
@@ -1613,6 +1616,10 @@ static inline size_t derrno_result_format(char *buffer, size_t size, struct derr
         length = derrno_retry_append_(buffer, size, length, ": ");
         written = length < size ? length : size;
         length += derrno_format(size > 0 ? buffer + written : buffer, size - written, last);
+    }
+    if (result.note) {
+        length = derrno_retry_append_(buffer, size, length, "; ");
+        length = derrno_retry_append_(buffer, size, length, result.note);
     }
     // For an unknown reason, the sentence would only repeat "in doubt".
     if (doubt != 0 && !(doubt & DERRNO_DOUBT_UNKNOWN)) {
