@@ -207,8 +207,11 @@ static inline uint32_t derrno_capture_(struct derrno_backtrace_ *backtrace, uint
     return DERRNO_STATUS_CFSR_;
 }
 
-// GCC must not conclude from the body of a naked function that it preserves every register.
-#if __has_attribute(noipa)
+// GCC must not conclude from the body of a naked function that it preserves every register, nor
+// store a canary in its caller's frame.
+#if __has_attribute(noipa) && __has_attribute(no_stack_protector)
+#define DERRNO_NAKED_ __attribute__((naked, noipa, no_stack_protector))
+#elif __has_attribute(noipa)
 #define DERRNO_NAKED_ __attribute__((naked, noipa))
 #else
 #define DERRNO_NAKED_ __attribute__((naked))
@@ -350,7 +353,7 @@ static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uin
                                                 uintptr_t limit) { \
         derrno_exception_(sp, exc_return, r7, limit, code); \
     } \
-    __attribute__((naked)) void name(void) { \
+    DERRNO_NAKED_ void name(void) { \
         __asm__ volatile( \
             ".syntax unified\n\t" \
             "cpsid i\n\t" \

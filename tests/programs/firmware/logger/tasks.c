@@ -43,6 +43,15 @@ FUNCTION report(void) {
     KEEP(0);
 }
 
+// As an overflow does that reaches the kernel's variables.
+FUNCTION scribble(void) {
+    extern void *volatile pxCurrentTCB;
+    __asm__ volatile("cpsid i");
+    pxCurrentTCB = (void *)0x9f000000;
+    format();
+    KEEP(0);
+}
+
 CALLER(recurse, if (yes) recurse())
 CALLER(chip_select, KEEP(0))
 CALLER(spi_send, chip_select(); KEEP(*(const volatile char *)0x9f000000))
@@ -62,6 +71,7 @@ static const struct {
     {"sensor", publish, MAIN_RAM(1)}, {"printer", report, MAIN_RAM(1)},
     {"parser", recurse, MAIN_RAM(1)}, {"shell", recurse, MAIN_RAM(2)},
     {"display", draw, SECOND_BANK},   {"display", draw, UNKNOWN_BANK},
+    {"scribe", scribble, MAIN_RAM(1)},
     {NULL, report, 0},                {NULL, recurse, 0},
 };
 

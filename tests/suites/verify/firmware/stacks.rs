@@ -57,6 +57,7 @@ fn a_cortex_m33_tells_assertions_from_overflows_and_names_the_task() {
         (OVERFLOW, "shell", ""),
         ("FAULT", "", "spi_send draw run"),
         ("FAULT", "", UNKNOWN_BANK),
+        (OVERFLOW, "", "format scribble run"),
         (PANIC, "about to overflow", "report run main Reset_Handler"),
         (OVERFLOW, "", "format report run main Reset_Handler"),
         (OVERFLOW, "", ""),
