@@ -30,7 +30,7 @@
 //
 // Call these functions from one task, and do not also call derrno_log_confirm(). No pointer may be
 // NULL. The functions are defined in this header, so each source file that calls them gets its own
-// copy. derrno's firmware guide gives the wear and the stack usage.
+// copy. derrno's firmware reference gives the wear and the stack usage.
 #ifndef DERRNO_STORE_H
 #define DERRNO_STORE_H
 

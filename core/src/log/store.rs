@@ -590,8 +590,8 @@ store! {
     /// of its boot is.
     ///
     /// No byte is written twice between erases. The interval between calls to [`save`](Self::save)
-    /// determines both the wear and how many events a power failure can lose. The firmware guide
-    /// has measurements.
+    /// determines both the wear and how many events a power failure can lose. The firmware
+    /// reference has measurements.
     ///
     /// # If the flash fails
     ///

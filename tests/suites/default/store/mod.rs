@@ -172,9 +172,12 @@ fn repeats_are_counted_and_displace_nothing_at_the_documented_wear() {
         most_erases(device)
     });
     println!("{table}");
-    block::check("docs/FIRMWARE.md", "flash-wear", &table, |shown, now| {
-        shown == now
-    });
+    block::check(
+        "docs/FIRMWARE-REFERENCE.md",
+        "flash-wear",
+        &table,
+        |shown, now| shown == now,
+    );
 }
 
 #[test]

@@ -170,7 +170,7 @@ fn a_crash_arrives_and_erases_stay_bounded_however_the_driver_fails() {
     }
 }
 
-/// The guide quotes these figures.
+/// docs/FIRMWARE-REFERENCE.md quotes these figures.
 #[test]
 fn a_page_that_cannot_be_erased_does_not_wear_out_the_others() {
     for device in &Device::all(TYPICAL) {

@@ -425,7 +425,7 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_5_kb() {
     assert!(with - without <= 4096, "{table}");
     println!("{table}");
     block::check(
-        "docs/FIRMWARE.md",
+        "docs/FIRMWARE-REFERENCE.md",
         "c-size",
         &table,
         block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 20),

@@ -1,4 +1,4 @@
-//! Measures derrno and the crates that docs/FIRMWARE.md compares it with.
+//! Measures derrno and the crates that docs/FIRMWARE-REFERENCE.md compares it with.
 
 use derrno_tests::block;
 use derrno_tests::board::{BOARDS, cross_cargo, target};
@@ -43,5 +43,5 @@ fn sizes_match_the_guide_and_an_unused_message_links_nothing() {
     }
     println!("{table}");
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= 32 + now / 20);
-    block::check("docs/FIRMWARE.md", "comparison", &table, near);
+    block::check("docs/FIRMWARE-REFERENCE.md", "comparison", &table, near);
 }

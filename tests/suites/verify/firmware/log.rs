@@ -115,5 +115,5 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
         );
     }
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 20);
-    block::check("docs/FIRMWARE.md", "log-cost", &table, near);
+    block::check("docs/FIRMWARE-REFERENCE.md", "log-cost", &table, near);
 }

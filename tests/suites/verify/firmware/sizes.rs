@@ -1,5 +1,5 @@
 //! Measures flash size, instruction counts and stack usage, and checks them against their limits
-//! and the figures in docs/FIRMWARE.md.
+//! and the figures in docs/FIRMWARE-REFERENCE.md.
 
 use std::process::Command;
 
@@ -97,12 +97,12 @@ fn table(sizes: &[[u64; BOARDS.len()]]) -> String {
     text + "\n"
 }
 
-/// Compares a block in docs/FIRMWARE.md with the measurements, allowing for small differences
-/// between compiler releases.
+/// Compares a block in docs/FIRMWARE-REFERENCE.md with the measurements, allowing for small
+/// differences between compiler releases.
 fn check_guide_block(name: &str, table: &str) {
     println!("{table}");
     block::check(
-        "docs/FIRMWARE.md",
+        "docs/FIRMWARE-REFERENCE.md",
         name,
         table,
         block::with_tolerance(|shown, now| shown.abs_diff(now) <= 32 + now / 20),

@@ -154,5 +154,5 @@ fn stack_usage_matches_the_guide() {
     }
     println!("{table}");
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 10);
-    block::check("docs/FIRMWARE.md", "log-stack", &table, near);
+    block::check("docs/FIRMWARE-REFERENCE.md", "log-stack", &table, near);
 }
