@@ -133,13 +133,10 @@ class Server:
             elif data == b"PING\r\n":
                 self.writer.write(b"PONG\r\n")
 
-    def send(self, message):
-        self.writer.write(message.encode())
-
     async def request(self, message):
         inbox = f"explorer.{next(self.inboxes)}"
         reply = self.waiting[inbox] = asyncio.Future()
-        self.send(message._replace(reply=inbox))
+        self.writer.write(message._replace(reply=inbox).encode())
         async with asyncio.timeout(process.TIMEOUT):
             return await asyncio.shield(reply)
 
@@ -270,7 +267,7 @@ class Run(schedule.Run):
                 data, message = await read_operation(reader)
                 async with self.turn:
                     if message and self.is_calling:
-                        await self.handle(message)
+                        await self.handle(message, to_server)
                     else:
                         to_server.write(data)
         finally:
@@ -287,7 +284,7 @@ class Run(schedule.Run):
         self.may_have_timed_out |= time.monotonic() >= self.earliest_timeout
         self.earliest_timeout = math.inf
 
-    async def handle(self, message):
+    async def handle(self, message, to_server):
         self.hear_from_client()
         if message.subject == self.subject:
             reply = await self.write(message)
@@ -297,7 +294,8 @@ class Run(schedule.Run):
             reply = await self.look_up(message)
         if reply:
             self.note(f"reply {reply.head + reply.body[:100]}")
-            self.server.send(reply._replace(subject=message.reply))
+            # On any other connection, the reply could overtake the subscription to its inbox.
+            to_server.write(reply._replace(subject=message.reply).encode())
             if not self.poll:  # a read that times out is only repeated
                 self.earliest_timeout = self.earliest_start + self.timeout
             self.earliest_start = time.monotonic()
