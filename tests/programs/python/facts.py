@@ -114,7 +114,7 @@ class Arguments(unittest.TestCase):
             self.assertRaises(ValueError, from_error, error, context=context)
         self.assertRaises(ValueError, from_error, KeyError(), context=99)
         self.assertRaises(ValueError, from_error, "zookeper", -4)
-        self.assertRaises(ValueError, Status, "errno", 5, 99)
+        self.assertRaises(ValueError, Status, "jetstream", 10071, 99)
         self.assertRaises(TypeError, from_error, error, context=Facts.READ)
         self.assertRaises(TypeError, from_error, error, 5)
         self.assertRaises(TypeError, from_error, "zookeeper", -4.0)
