@@ -3,6 +3,9 @@
 
 #![no_main]
 
+#[macro_use]
+#[path = "../src/internal.rs"]
+mod internal;
 #[path = "../../../ffi/src/log.rs"]
 mod rust_provider;
 

@@ -2,7 +2,14 @@
 
 #![no_main]
 
-// The Rust side of tests/programs/c/retry/differential.c, and the one module it depends on.
+#[macro_use]
+#[path = "../src/internal.rs"]
+mod internal;
+
+// The Rust side of tests/programs/c/retry/differential.c, and the modules that it depends on.
+#[allow(dead_code, non_camel_case_types)]
+#[path = "../../../ffi/src/code.rs"]
+mod code;
 #[allow(dead_code)]
 #[path = "../../../ffi/src/pointer.rs"]
 mod pointer;
