@@ -16,6 +16,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 import types
 from unittest import mock
@@ -231,7 +232,12 @@ def on_zookeeper(home):
     sent, awaited = itertools.count(), itertools.count()
 
     def counted(function, counter):
-        return lambda *arguments, **options: (next(counter), function(*arguments, **options))[1]
+        def call(*arguments, **options):
+            if threading.current_thread() is threading.main_thread():  # not kazoo's callbacks
+                next(counter)
+            return function(*arguments, **options)
+
+        return call
 
     result = type(client.handler.async_result())
     client._call, result.get = counted(client._call, sent), counted(result.get, awaited)
