@@ -93,6 +93,7 @@ impl<'a> RawJournal<'a> {
         if found {
             self.header.boot.set(self.header.boot.get().wrapping_add(1));
         }
+        self.header.flush();
         found
     }
 
@@ -187,7 +188,10 @@ impl<'a> RawJournal<'a> {
 
         let slot = match least_valuable(self.slots, logged << ORDER_SHIFT) {
             Some(slot) if slot.level() <= level & !ONE_EARLIER => slot,
-            _ => return 0,
+            _ => {
+                header.flush();
+                return 0;
+            }
         };
         // The slot stays free until `commit`, so a reset cannot leave half a record.
         slot.set(META, 0);
@@ -306,6 +310,7 @@ impl<'a> RawJournal<'a> {
         self.header
             .sent
             .set(self.header.sent.get().wrapping_add(span));
+        self.header.flush();
         true
     }
 
@@ -317,6 +322,7 @@ impl<'a> RawJournal<'a> {
         if self.header.sent.get() == 0 && self.outbox_span().is_none() {
             self.header.boot_base.set(boot.into());
             self.header.sequence_base.set(sequence);
+            self.header.flush();
         }
     }
 

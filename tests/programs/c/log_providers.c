@@ -191,9 +191,8 @@ static void operate(uint8_t choice) {
         in_rust[word] = in_c[word] = next_number();
         events.corrupted = true;
     }
-    // RAM with ECC can lose the last store. Counters are exempt; see WIRE.md.
-    CHECK(events.corrupted || !last_word || *last_word == last_old_value ||
-          last_word < in_c + LOG_UNDO);
+    // RAM with ECC can lose the last store.
+    CHECK(events.corrupted || !last_word || *last_word == last_old_value);
 }
 
 // Returns the number of events in the slots and the outbox.

@@ -160,7 +160,7 @@ impl Header {
         }
     }
 
-    /// Ends an operation; see [`Word::rewrite`]. One that ends with a counter omits this.
+    /// Ends an operation; see [`Word::rewrite`].
     #[inline]
     pub(super) fn flush(&self) {
         self.magic[0].rewrite();

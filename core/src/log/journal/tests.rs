@@ -191,8 +191,10 @@ fn fatal(code: Status, identity: u32) -> Event {
 fn the_last_store_before_a_reset_does_not_matter() {
     let memory = Memory::<8>::new();
     let (journal, crash) = (memory.raw(), fatal(boot::PANIC, 1));
-    journal.recover();
-    let operations: [&dyn Fn(); 6] = [
+    journal.recover(); // not checked, because a lost initialization is repeated
+    let operations: [&dyn Fn(); 11] = [
+        &|| assert!(journal.recover()),
+        &|| journal.continue_from(7, 100),
         &|| journal.log(&fatal(boot::FAULT, 0)),
         &|| _ = journal.log_crash(&crash, &[1]),
         &|| _ = journal.log_crash(&crash, &[1]),
@@ -207,6 +209,18 @@ fn the_last_store_before_a_reset_does_not_matter() {
             ))
         },
         &|| _ = journal.peek(),
+        &|| assert!(journal.confirm(journal.sequence())),
+        &|| (10..20).for_each(|identity| journal.log(&fatal(boot::FAULT, identity))),
+        // The journal is now full of more severe records, so this event is only counted.
+        &|| {
+            journal.log(&Event::new(
+                boot::FAULT,
+                Severity::INFO,
+                0,
+                0,
+                Args::new([]),
+            ))
+        },
     ];
     for (index, operation) in operations.iter().enumerate() {
         operation();
