@@ -10,9 +10,10 @@
 // at once.
 //
 // If the session in which a call began expires, a write that only creates nodes continues in the
-// next one. Any other write fails with zk.ErrSessionExpired, unless it was applied. The client
-// replaces its session by itself, and can send a request that it has already queued in the new one,
-// so use [ZooKeeper.WithLock] for writes that rely on a lock.
+// next one. Any other write fails with zk.ErrSessionExpired, unless it was applied. To enforce that, the
+// server checks an ephemeral node that the session's first such write creates among the receipts. The
+// client can also replace its session between calls, so use [ZooKeeper.WithLock] for writes that rely
+// on a lock.
 package derrnozk
 
 import (
@@ -121,8 +122,16 @@ func (z ZooKeeper) Multi(ctx context.Context, operations ...any) ([]zk.MultiResp
 		return nil, err
 	}
 	w := write{ZooKeeper: z, firstSession: z.lastSession()}
+	w.isBoundToSession = slices.ContainsFunc(operations, func(operation any) bool {
+		_, isCreate := operation.(*zk.CreateRequest)
+		return !isCreate
+	})
+	own := []any{receiptFor(z.newReceipt(), false)}
+	if w.isBoundToSession {
+		own = append(own, z.newGuard())
+	}
 	size := headerSize + multiHeaderSize
-	for _, operation := range slices.Concat([]any{receiptFor(z.newReceipt(), false)}, z.locks, operations) {
+	for _, operation := range slices.Concat(own, z.locks, operations) {
 		operation, operationSize, err := checked(operation)
 		if err != nil {
 			return nil, err
@@ -133,7 +142,7 @@ func (z ZooKeeper) Multi(ctx context.Context, operations ...any) ([]zk.MultiResp
 		return nil, call.Invalid(false, derrno.KindTooLarge,
 			"the request has %d bytes, but the limit is %d; see MaxRequestSize", size, limit)
 	}
-	w.operations = w.operations[1:] // each attempt has its own receipt
+	w.operations = w.operations[len(own):] // each attempt adds its receipt and guard
 	return w.run(ctx)
 }
 

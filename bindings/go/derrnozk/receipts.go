@@ -101,10 +101,6 @@ func (w *write) run(ctx context.Context) ([]zk.MultiResponse, error) {
 		}
 	}
 	w.isEphemeral = w.hasEphemeral && !hasOther
-	w.isBoundToSession = slices.ContainsFunc(w.operations[len(w.locks):], func(operation any) bool {
-		_, isCreate := operation.(*zk.CreateRequest)
-		return !isCreate
-	})
 
 	r := w.request(derrno.OpSingleWrite)
 	r.Send = w.send
@@ -131,6 +127,9 @@ func (w *write) send(ctx context.Context) error {
 		}
 		results, err = w.multi(ctx)
 	}
+	if errors.Is(err, errGuardRemoved) { // with its session, or with the old receipts
+		results, err = w.multi(ctx)
+	}
 	failed := slices.IndexFunc(results, func(r zk.MultiResponse) bool { return r.Error != nil })
 	switch own := 1 + len(w.locks); {
 	case err != nil && failed < 0:
@@ -145,6 +144,7 @@ func (w *write) send(ctx context.Context) error {
 	return call.Unsent(err) // the server has rolled the transaction back, whatever the error
 }
 
+// multi makes one attempt. The results are those of the receipt and of w.operations.
 func (w *write) multi(ctx context.Context) ([]zk.MultiResponse, error) {
 	session := w.Client.SessionID()
 	w.firstSession = cmp.Or(w.firstSession, session)
@@ -153,9 +153,33 @@ func (w *write) multi(ctx context.Context) ([]zk.MultiResponse, error) {
 			call.Unsent(zk.ErrSessionExpired))
 	}
 	w.receipt, w.session = w.newReceipt(), session
-	operations := append([]any{receiptFor(w.receipt, w.isEphemeral)}, w.operations...)
+	receipt := receiptFor(w.receipt, w.isEphemeral)
+	if !w.isBoundToSession {
+		return w.commit(ctx, receipt)
+	}
+	key := guardKey{w.quit(), session, w.Receipts}
+	guard, err := w.guard(ctx, key)
+	if err != nil {
+		return nil, call.Unsent(err)
+	}
+	// The guard comes first, so that a former leader gets no error about its successor's nodes.
+	results, err := w.commit(ctx, guard, receipt)
+	if len(results) == 0 {
+		return nil, err
+	} else if results[0].Error == zk.ErrNoNode {
+		guards.CompareAndDelete(key, guard)
+		return nil, call.Unsent(errGuardRemoved)
+	} else if results[0].Error != nil {
+		return nil, call.Unsent(err)
+	}
+	return results[1:], err
+}
+
+// commit sends a transaction in which derrno's own operations precede w.operations.
+func (w *write) commit(ctx context.Context, own ...any) ([]zk.MultiResponse, error) {
+	session, operations := w.session, append(own, w.operations...)
 	return ask(ctx, w.Client, func() ([]zk.MultiResponse, error) {
-		if w.Client.SessionID() != session { // the client has connected since the check above
+		if w.Client.SessionID() != session { // the client has connected since the attempt began
 			return nil, call.Unsent(zk.ErrNoServer)
 		}
 		return w.Client.Multi(operations...)
@@ -298,11 +322,21 @@ func (z ZooKeeper) lastSession() int64 {
 
 // checkOpen ends a call whose client has been closed. Its state is that of one that is reconnecting.
 func (z ZooKeeper) checkOpen() error {
-	select {
-	case <-unexported[chan struct{}](z.Client, "shouldQuit"):
+	if isClosed(z.quit()) {
 		return call.Closed(zk.ErrConnectionClosed)
+	}
+	return nil
+}
+
+// quit returns a channel that is closed with the client.
+func (z ZooKeeper) quit() chan struct{} { return unexported[chan struct{}](z.Client, "shouldQuit") }
+
+func isClosed(channel chan struct{}) bool {
+	select {
+	case <-channel:
+		return true
 	default:
-		return nil
+		return false
 	}
 }
 

@@ -4,8 +4,11 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"net"
 	"net/url"
 	"os"
+	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -210,6 +213,82 @@ func TestOnlyCreatesContinueInANewSession(t *testing.T) {
 	close(mayReconnect)
 	ended.Wait()
 	Equal(t, Must(z.Set(ctx, "/term", nil, 0)).NumChildren, 2)
+}
+
+// A pausingConn calls pause before each write.
+type pausingConn struct {
+	net.Conn
+	pause func() error
+}
+
+func (c pausingConn) Write(data []byte) (int, error) {
+	if err := c.pause(); err != nil {
+		return 0, err
+	}
+	return c.Conn.Write(data)
+}
+
+func TestAQueuedWriteSparesASuccessor(t *testing.T) {
+	t.Parallel()
+	const sessionTimeout = 6 * time.Second
+	address, isPaused, resume := os.Getenv("ZOOKEEPER"), make(chan struct{}), make(chan struct{})
+	pause := func() error {
+		select {
+		case isPaused <- struct{}{}:
+			<-resume
+			return net.ErrClosed
+		default:
+			return nil
+		}
+	}
+	// The client discards its queue only after it has tried all of its addresses.
+	conn, _, err := zk.Connect(slices.Repeat([]string{address}, 3), sessionTimeout,
+		zk.WithDialer(func(network, address string, limit time.Duration) (net.Conn, error) {
+			conn, err := net.DialTimeout(network, address, limit)
+			return pausingConn{conn, pause}, err
+		}))
+	OK(err)
+	defer conn.Close()
+	ctx, z := t.Context(), derrnozk.ZooKeeper{Client: conn, Receipts: "/receipts", Timeout: long}
+	Must(z.Create(ctx, "/paused", nil, zk.FlagEphemeral, all))
+	Must(z.Set(ctx, "/paused", nil, -1))
+	withoutGuard := z
+	withoutGuard.Receipts = "/paused-receipts"
+	Must(conn.Create(withoutGuard.Receipts, nil, 0, all))
+
+	<-isPaused // at the next ping
+	var calls sync.WaitGroup
+	for _, z := range []derrnozk.ZooKeeper{z, withoutGuard} {
+		calls.Go(func() { failsWith(t, z.Delete(ctx, "/paused", -1), zk.ErrSessionExpired) })
+		calls.Go(func() { failsWith(t, Err(z.Set(ctx, "/paused", nil, 1)), zk.ErrSessionExpired) })
+	}
+	eventually(t, func() bool { return reflect.ValueOf(conn).Elem().FieldByName("sendChan").Len() >= 4 })
+	successor := session(t, address).Client
+	eventually(t, func() bool { return Err(successor.Create("/paused", nil, zk.FlagEphemeral, all)) == nil })
+	close(resume)
+	calls.Wait()
+	Equal(t, z.Delete(ctx, "/paused", 0), nil) // the node is intact, and the new session can write
+}
+
+func TestWritersShareAGuardThatMayBeDeleted(t *testing.T) {
+	t.Parallel()
+	const writers = 100
+	ctx, z := t.Context(), session(t, os.Getenv("ZOOKEEPER"))
+	Must(z.Create(ctx, "/shared", nil, 0, all))
+	z.Receipts, z.OnRetry = "/shared/receipts", func(_ int, err error) { t.Error(err) }
+	for range 2 {
+		var calls sync.WaitGroup
+		for range writers {
+			calls.Go(func() { Must(z.Set(ctx, "/shared", nil, -1)) })
+		}
+		calls.Wait()
+		eventually(t, func() bool {
+			names, _, err := z.Client.Children(z.Receipts)
+			return len(Must(names, err)) == 1 && z.Client.Delete(z.Receipts+"/"+names[0], -1) == nil
+		})
+	}
+	OK(z.Client.Delete(z.Receipts, -1))
+	Must(z.Set(ctx, "/shared", nil, 2*writers))
 }
 
 func TestTheDirectoryForReceipts(t *testing.T) {

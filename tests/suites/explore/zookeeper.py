@@ -30,6 +30,7 @@ SHORTEST_CLIENT_TIMEOUT = 10  # seconds
 SETTINGS = "forceSync=no\nmaxClientCnxns=0\n"
 
 ONLY_CREATES = "create", "sequential", "ephemeral"  # these writes may continue in a new session
+GUARDING_CLIENT, GUARD_SUFFIX = "go-zookeeper", "-guard"
 LOSSES = "drop", "lose"
 EXPIRY = "drop+expire", "lose+expire"
 FAULTS = {
@@ -37,6 +38,7 @@ FAULTS = {
     "cancel": (*LOSSES, "hold", *EXPIRY),
     "exists": ("drop", "drop+expire", "stale"),
     "mkdir": (*LOSSES, "drop+expire"),
+    "guard": (*LOSSES, "hold", *EXPIRY),
     "cleanup": ("drop",),
 }
 
@@ -45,9 +47,12 @@ FAULTS = {
 class Scenario(schedule.Scenario):
     has_directory: bool = True  # for receipts
     options: str = ""
+    # Limits the scenario to the clients that create a guard, or to the others. Unless it is true,
+    # that request meets no event and is not listed, so that all clients have the same endings.
+    has_guard: bool | None = None
 
-    def applies(self, _client):
-        return True
+    def applies(self, client):
+        return self.has_guard in (None, client.name == GUARDING_CLIENT)
 
 
 SCENARIOS = [
@@ -57,7 +62,13 @@ SCENARIOS = [
     Scenario("ephemeral", "ephemeral", (*LOSSES, *EXPIRY, "lose+abandon", "create")),
     Scenario("update", "update", (*LOSSES, "drop+expire", "set"), options=" revision 0"),
     Scenario("delete", "delete", (*LOSSES, *EXPIRY, "create", "delete")),
-    Scenario("no_directory_delete", "delete", ("drop+expire",), has_directory=False),
+    Scenario(
+        "no_directory_delete", "delete", ("drop+expire",), has_directory=False, has_guard=False
+    ),
+    Scenario("guard", "delete", (*LOSSES, "hold", "lose+expire", "unguard"), has_guard=True),
+    Scenario(
+        "no_directory_guard", "delete", ("lose", "drop+expire"), has_directory=False, has_guard=True
+    ),
     Scenario("transaction", "transaction", (*LOSSES, "lose+expire", "set")),
     Scenario("mixed", "mixed", (*LOSSES, *EXPIRY, "lose+abandon")),
     Scenario("locked", "locked", (*LOSSES, *EXPIRY, "steal")),
@@ -206,6 +217,10 @@ class Run(schedule.Run):
         receipts = await self.server.children(self.directory) or []
         return [path for path in receipts if await self.server.stat(path) == (0, 0)]
 
+    async def guards(self):
+        paths = await self.server.children(self.directory) or []
+        return [path for path in paths if path.endswith(GUARD_SUFFIX)]
+
     async def actions(self, request):
         if request == "cleanup":
             return []
@@ -216,6 +231,8 @@ class Run(schedule.Run):
             actions.append("mkdir")
         if "sweep" in events and request != "end" and await self.live_receipts():
             actions.append("sweep")
+        if "unguard" in events and await self.guards():
+            actions.append("unguard")
         return actions + ["steal"] * (not self.has_lost_lock)
 
     async def act(self, action):
@@ -229,7 +246,8 @@ class Run(schedule.Run):
         elif action == "steal":
             await self.take_lock(reuses_name=False)
         else:
-            for path in await (self.nodes() if action == "delete" else self.live_receipts()):
+            find = {"delete": self.nodes, "sweep": self.live_receipts, "unguard": self.guards}
+            for path in await find[action]():
                 await self.server.must(raw.DELETE, raw.delete(path))
 
     async def take_lock(self, reuses_name):
@@ -298,6 +316,8 @@ class Run(schedule.Run):
         if operation == raw.MULTI or not path.startswith(self.directory.encode()):
             is_write = is_create or operation in (raw.MULTI, raw.SET, raw.DELETE)
             return "write" if is_write else "read"
+        if is_create and GUARD_SUFFIX.encode() in path:
+            return "guard"
         if is_create:
             return "cancel" if path.startswith(f"{self.directory}/".encode()) else "mkdir"
         return {EXISTS: "exists", raw.DELETE: "cleanup"}.get(operation, "read")
@@ -309,6 +329,8 @@ class Run(schedule.Run):
             await self.answered.wait()  # the call must not wait for it
         async with self.turn:
             self.first_session = self.first_session or session
+            if request == "guard" and not self.scenario.has_guard:
+                return await self.apply(session, frame)
             is_bound = request == "write" and self.scenario.write not in ONLY_CREATES
             if is_bound and session != self.first_session:
                 self.violations.append("sent in a later session")
