@@ -380,10 +380,11 @@ class retry:
                 return await _Run(self, args, kwargs).run_async(attempt)
             committed: list[object] = []
             began, token = _now(), commits.set((*commits.get(), committed))
+            cancellations = _cancellations()
             try:
                 result = await attempt()
             except Exception as error:
-                failure = _Failure(error, began, committed)
+                failure = _Failure(error, began, committed, cancellations)
             else:
                 if budget is not None:
                     options.record_success(budget)
@@ -425,12 +426,12 @@ class retry:
         return _Run(self, args, {}, failure).run(functools.partial(function, *args))
 
     async def _send_async(self, function: Callable[..., Awaitable[R]], *args: Any) -> R:
-        failure, began = None, _now()
+        failure, began, cancellations = None, _now(), _cancellations()
         if not self._resumed:
             try:
                 return await function(*args)
             except Exception as error:
-                failure = _Failure(error, began, [])
+                failure = _Failure(error, began, [], cancellations)
         return await _Run(self, args, {}, failure).run_async(functools.partial(function, *args))
 
 
@@ -440,6 +441,7 @@ class _Failure(NamedTuple):
     error: Exception
     began: int
     commits: list[object]
+    cancellations: int = 0
 
 
 class _Run:
@@ -455,6 +457,8 @@ class _Run:
     inner_doubt = False  # a nested loop ended in doubt, which the engine ignores for a read
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
     stop: Stop | None = None
+    cancellations = 0  # those that preceded the request, which may be their cleanup
+    is_task_cancelled = False
 
     def __init__(
         self,
@@ -470,6 +474,7 @@ class _Run:
         self.request = Request(options._options, options._budget, aged, began)
         if first:
             self.request.poll(began)
+            self.cancellations = first.cancellations
             attempt = self.attempt = Attempt(self)
             attempt.error, attempt._commits = first.error, first.commits
             attempt._entered, attempt._outer = True, sys.exc_info()[1]
@@ -489,6 +494,8 @@ class _Run:
 
     async def run_async(self, send: Callable[[], Awaitable[R]]) -> R:
         self.is_async = True
+        if not self.attempt:
+            self.cancellations = _cancellations()
         while attempt := await self.next():
             with attempt:
                 self.result = await send()
@@ -509,7 +516,7 @@ class _Run:
                 return self.abandon()
 
     async def __aiter__(self) -> AsyncIterator[Attempt]:
-        self.is_async = True
+        self.is_async, self.cancellations = True, _cancellations()
         while attempt := await self.next():
             try:
                 yield attempt
@@ -532,9 +539,23 @@ class _Run:
 
     def is_cancelled(self) -> bool:
         event, is_closed = self.options._cancel_on, self.options._is_closed
-        if event is not None and event.is_set():
+        if self.is_task_cancelled or event is not None and event.is_set():
             return True
         return bool(self.failed and is_closed and is_closed())
+
+    def notice_cancellation(self, chain: list[BaseException]) -> None:
+        """Ends the request if a client has replaced the task's cancellation with an error, as
+        nats-py's `publish_async` does.
+        """
+        # An attempt's own `asyncio.timeout` has withdrawn its cancellation by now. The count alone
+        # proves nothing, because a failed TaskGroup or an older timeout library can leave it raised.
+        if self.is_async and _cancellations() > self.cancellations:
+            from asyncio import CancelledError
+
+            self.is_task_cancelled |= any(
+                isinstance(earlier, CancelledError) and not isinstance(later, TimeoutError)
+                for later, earlier in zip(chain, chain[1:])
+            )
 
     async def next(self) -> Attempt | None:
         """Returns the next attempt, or None if the request has finished."""
@@ -616,6 +637,7 @@ class _Run:
         self.failed, self.note = attempt, ""
         self.error = attempt.error = error
         chain = contexts(error, attempt._outer)
+        self.notice_cancellation(chain)
         self.inner_doubt = not unsent and any(map(wraps_doubt, chain))
         if self.inner_doubt or isinstance(error, options._not_applied):
             status = self.status = attempt.status = UNRECOGNIZED
@@ -643,6 +665,7 @@ class _Run:
             raise
         except Exception as error:
             self.note = f"the last verification raised {error!r}"
+            self.notice_cancellation(contexts(error, None))
             return self.classify(error)
         if isinstance(answer, Found):
             self.result = answer.result
@@ -705,6 +728,15 @@ def _check_callable(**options: Callable[..., object] | None) -> None:
     for name, value in options.items():
         if not (value is None or callable(value)):
             raise TypeError(f"{name} must be a function, not {value!r}")
+
+
+def _cancellations() -> int:
+    """Returns how many requests to cancel the current task are pending."""
+    try:
+        count: int = sys.modules["asyncio"].current_task().cancelling()
+    except (KeyError, RuntimeError, AttributeError):  # no asyncio task, or Python 3.10
+        return 0
+    return count
 
 
 def _logger() -> logging.Logger:

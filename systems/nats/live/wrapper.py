@@ -60,6 +60,44 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
             await call
         return caught.exception
 
+    async def test_a_stalled_publish_is_retried_unless_its_task_was_cancelled(self):
+        async def publish(timeout=None):
+            is_stalled.set()
+            async with asyncio.timeout(timeout if not blocker.done() else None):
+                ack = await js.publish_async(self.name)
+            await ack
+
+        async def loop(timeout=None):
+            async for attempt in retry:
+                with attempt:
+                    await publish(timeout)
+
+        async def clean_up_with(call):
+            try:
+                is_stalled.set()
+                await asyncio.Future()
+            except asyncio.CancelledError:
+                await call(timeout=0)
+
+        async def cancelled(call):
+            is_stalled.clear()
+            task = asyncio.create_task(call)
+            await is_stalled.wait()
+            task.cancel()
+            await task
+
+        js, is_stalled = self.nc.jetstream(publish_async_max_pending=1), asyncio.Event()
+        retry = derrno.retry(TIMEOUT, "single_write", on_retry=lambda _: blocker.cancel())
+        await self.nc.subscribe("silent")
+        for call in retry(publish), loop:
+            blocker, before = await js.publish_async("silent"), await self.stored()
+            error = await self.raised(nats.js.errors.TooManyStalledMsgsError, cancelled(call()))
+            self.assertEqual(derrno.stop_reason(error), "cancelled")
+            await call(timeout=0)
+            blocker = await js.publish_async("silent")
+            await cancelled(clean_up_with(call))
+            self.assertEqual(await self.stored(), before + 2)
+
     async def test_the_window_is_read_only_before_a_resend(self):
         for options, requests in ({}, 4), ({"dedup_window": 120}, 2):
             seen = []
