@@ -205,7 +205,8 @@ class Receipts:
         if isinstance(error, exceptions.NoNodeError):  # A handler for that must not catch it.
             missing = ValueError("the directory is missing; create its parent first")
             error = attach(missing, Facts.NOT_SENT)
-        error.args = (f"cannot create a receipt in {self.directory}", *error.args)
+        reason = str(error) or type(error).__name__
+        error.args = (f"cannot create a receipt in {self.directory}: {reason}",)
         return error
 
     def delete(self, receipt: str) -> None:

@@ -136,7 +136,7 @@ class Wrapper(unittest.TestCase):
 
     def test_only_the_directory_is_created_and_without_the_acl_of_the_write(self):
         zk = wrapper(receipts=(directory := f"{self.path}/receipts"))
-        with self.assertRaisesRegex(ValueError, directory):
+        with self.assertRaisesRegex(ValueError, rf"^[\w ]+{directory}"):
             zk.create(f"{self.path}/node", makepath=True)
         self.assertIsNone(observer.exists(self.path))
         observer.create(self.path)
