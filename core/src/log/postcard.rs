@@ -1,8 +1,5 @@
 //! Records without a frame, for a transport that has its own packets and checksums.
 
-use postcard::ser_flavors::{Flavor, Slice};
-use serde::Serializer;
-
 use super::frame::FrameError;
 use super::record::{MAX_SHAPE, Record};
 
@@ -10,12 +7,11 @@ use super::record::{MAX_SHAPE, Record};
 /// bytes, to which [a later version](super#growth) may raise it.
 pub const MAX_RECORD: usize = 128;
 
-/// Set in every byte of a varint but the last.
-const CONTINUES: u8 = 0x80;
-
 impl Record {
     /// Encodes the record with postcard. Unlike a frame, the result has no checksum and no
     /// delimiters, so send it in a packet that provides both.
+    ///
+    /// This never panics, but a bounds check in postcard can link the panic handler.
     ///
     /// ```
     /// use derrno::{Status, Domain, log::{MAX_RECORD, Record}};
@@ -28,20 +24,8 @@ impl Record {
     pub fn to_postcard(&self) -> heapless::Vec<u8, MAX_RECORD> {
         // `postcard::to_vec` returns the vector of an older heapless.
         let mut bytes = heapless::Vec::from_array([0; MAX_RECORD]);
-        let output = Slice::new(&mut bytes);
-        let mut serializer = postcard::Serializer { output };
         // Every record fits, so this cannot fail.
-        let mut put = |byte| _ = serializer.serialize_u8(byte);
-        // With any flavor, postcard 1.2's `serialize_u32` has a bounds check that links the panic
-        // handler, so the varints are split here.
-        self.for_each_field(|mut field| {
-            while field >= CONTINUES.into() {
-                put(field as u8 | CONTINUES);
-                field >>= 7;
-            }
-            put(field as u8);
-        });
-        let len = serializer.output.finalize().map_or(0, |used| used.len());
+        let len = postcard::to_slice(self, &mut bytes).map_or(0, |used| used.len());
         bytes.truncate(len);
         bytes
     }

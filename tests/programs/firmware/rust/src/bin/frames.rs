@@ -1,10 +1,8 @@
 //! Sends boot noise on the serial port, followed by frames with errors from several systems and one
-//! custom domain. Each record first passes through postcard, which must link no panic either.
+//! custom domain.
 
 #![no_std]
 #![no_main]
-
-use core::hint::black_box;
 
 use derrno::log::{MAX_FRAME, Record};
 use derrno::{Domain, Status};
@@ -39,10 +37,7 @@ const SEEN: [Record; 8] = [
 fn main() -> ! {
     send(b"\r\nboot 7\xff\xfe");
     for record in &SEEN {
-        let packet = black_box(record).to_postcard();
-        if let Ok(record) = Record::from_postcard(black_box(&packet)) {
-            send(record.encode_frame(&mut [0; MAX_FRAME]));
-        }
+        send(record.encode_frame(&mut [0; MAX_FRAME]));
     }
     done()
 }
