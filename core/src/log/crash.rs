@@ -13,14 +13,11 @@ use derrno_rt::{BACKTRACE_WORDS, Fault, Stack};
 use super::args::{Args, PackedArgs};
 use super::boot;
 use super::journal::Event;
-use super::logger::Journal;
+use super::logger::{Journal, SKIP_CLOCK};
 use crate::vocabulary::Severity;
 
 /// Set while a crash is being logged.
 static CRASHING: AtomicBool = AtomicBool::new(false);
-
-/// Set by a crash that occurs while another is being logged, which the clock may have caused.
-pub(super) static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 
 /// Tells the host whether the status of a fault is CFSR, `mcause` or neither.
 const ARCHITECTURE: u32 = if cfg!(target_arch = "arm") {

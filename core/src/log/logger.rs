@@ -5,13 +5,15 @@ use core::sync::atomic::{AtomicBool, AtomicU32};
 
 use super::args::{Args, PackedArgs};
 use super::boot::{self, ResetReason};
-use super::crash::SKIP_CLOCK;
 use super::journal::memory::place_of;
 use super::journal::{Event, Memory, RawJournal};
 use super::record::{Firmware, Record};
 use crate::ToStatus;
 use crate::status::Status;
 use crate::vocabulary::Severity;
+
+/// Set by a crash that occurs while another is being logged, which the clock may have caused.
+pub(super) static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 
 /// A log of recent errors in RAM. Declare it with [`journal!`](crate::journal).
 ///
@@ -251,10 +253,8 @@ impl<T, E: ToStatus> LogErr for Result<T, E> {
 }
 
 /// Implementation details of the macros. This module is not part of the public API.
-pub mod private {
+pub(super) mod private {
     pub use derrno_rt as rt;
-
-    pub use crate::log::crash::{fault, hang};
 
     use super::{Journal, Severity, ToStatus, place_of};
     use crate::log::args::{Arg, Args, MAX_ARGS, PackedArgs};

@@ -73,9 +73,6 @@ pub use frame::{FrameError, MAX_FRAME};
 pub use journal::{Event, Header, RawJournal, Slot, memory::is_fatal};
 pub use journal::{MAX_SLOTS, Memory};
 #[cfg(feature = "logger")]
-#[doc(hidden)]
-pub use logger::private as __private;
-#[cfg(feature = "logger")]
 pub use logger::{Journal, LogErr};
 #[cfg(feature = "postcard")]
 pub use postcard::MAX_RECORD;
@@ -84,6 +81,13 @@ pub use record::{Firmware, Record};
 pub use store::{AsyncStore, Store, StoreError};
 pub use text::{MAX_TEXT, find_text};
 pub use tracker::{Arrival, Tracker};
+
+#[cfg(feature = "logger")]
+#[doc(hidden)]
+pub mod __private {
+    pub use super::crash::{fault, hang};
+    pub use super::logger::private::*;
+}
 
 /// Stops the compiler from turning an `if` into conditional moves, which a Cortex-M0 has to emulate
 /// at twice the cost.
