@@ -76,7 +76,8 @@ impl Display for Stop {
                  pointers make it do so"
             }
             Stop::NoReturnAddress => {
-                "the return address is missing, so the stack was overwritten or could not be read"
+                "the return address is missing, so the stack was overwritten or could not be \
+                 read, or the caller is beyond the 8 KiB that the device reads"
             }
             Stop::WrongCall => "the next return address is not that of a call to this function",
             Stop::OutsideCode => {
