@@ -457,7 +457,7 @@ class _Run:
     inner_doubt = False  # a nested loop ended in doubt, which the engine ignores for a read
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
     stop: Stop | None = None
-    cancellations = 0  # those that preceded the request, which may be their cleanup
+    cancellations = 0  # those to ignore; the request may be the cleanup of a cancelled task
     is_task_cancelled = False
 
     def __init__(
@@ -544,18 +544,15 @@ class _Run:
         return bool(self.failed and is_closed and is_closed())
 
     def notice_cancellation(self, chain: list[BaseException]) -> None:
-        """Ends the request if a client has replaced the task's cancellation with an error, as
-        nats-py's `publish_async` does.
+        """Ends the request if its task has been cancelled, which nats-py can hide. An attempt's own
+        `asyncio.timeout` has withdrawn its cancellation by now.
         """
-        # An attempt's own `asyncio.timeout` has withdrawn its cancellation by now. The count alone
-        # proves nothing, because a failed TaskGroup or an older timeout library can leave it raised.
-        if self.is_async and _cancellations() > self.cancellations:
-            from asyncio import CancelledError
-
-            self.is_task_cancelled |= any(
-                isinstance(earlier, CancelledError) and not isinstance(later, TimeoutError)
-                for later, earlier in zip(chain, chain[1:])
-            )
+        if self.is_async and (count := _cancellations()) > self.cancellations:
+            # Older timeout libraries do not withdraw theirs, nor does a TaskGroup before 3.13.
+            names = [type(error).__name__ for error in chain]
+            is_timeout = names[:2] == ["TimeoutError", "CancelledError"]
+            is_internal = is_timeout or "ExceptionGroup" in names
+            self.cancellations, self.is_task_cancelled = count, not is_internal
 
     async def next(self) -> Attempt | None:
         """Returns the next attempt, or None if the request has finished."""

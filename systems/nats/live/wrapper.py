@@ -4,6 +4,7 @@ See servers.py for the arguments.
 """
 
 import asyncio
+import contextlib
 import itertools
 import json
 import logging
@@ -97,6 +98,24 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
             blocker = await js.publish_async("silent")
             await cancelled(clean_up_with(call))
             self.assertEqual(await self.stored(), before + 2)
+
+    async def test_a_swallowed_cancellation_ends_the_call(self):
+        async def swallow():  # as nats-py does while it waits for a flush
+            asyncio.current_task().cancel()
+            with contextlib.suppress(asyncio.CancelledError):
+                await asyncio.Future()
+
+        after_next(self.js.client, "publish", swallow, delivers=False)
+        doubt = await self.raised(InDoubt, asyncio.create_task(self.js.publish(self.name)))
+        self.assertEqual((doubt.stop_reason, await self.stored()), ("cancelled", 0))
+
+    async def test_a_failed_task_group_is_not_a_cancellation(self):
+        after_next(self.rival, "status")
+        async for attempt in derrno.retry(TIMEOUT, "read"):
+            with attempt:
+                async with asyncio.TaskGroup() as tasks:
+                    tasks.create_task(self.rival.status())
+        self.assertEqual(attempt.number, 2)
 
     async def test_the_window_is_read_only_before_a_resend(self):
         for options, requests in ({}, 4), ({"dedup_window": 120}, 2):
