@@ -277,6 +277,8 @@ func (z ZooKeeper) explained(err error) error {
 	if err == zk.ErrNoNode { // a handler for the caller's missing node must not match this
 		return call.Invalid(false, derrno.KindInvalidArgument,
 			"the directory for receipts, %s, is missing; create its parent first", z.Receipts)
+	} else if errors.Is(err, context.Canceled) || derrno.MayRetry(err, derrno.OpRead, 0) {
+		return err // an outage is about neither
 	}
 	return fmt.Errorf("cannot create a receipt in %s: %w", z.Receipts, err)
 }

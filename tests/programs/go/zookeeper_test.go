@@ -60,6 +60,9 @@ func TestZooKeeper(t *testing.T) {
 	OK(err)
 	defer down.Close()
 	Expect(t, down.Delete("/a", -1), "connection_lost", derrno.DoubtEarlierStep)
+	err = derrnozk.ZooKeeper{Client: down, Receipts: "/receipts", Timeout: 1}.Delete(t.Context(), "/a", -1)
+	failsWith(t, err, zk.ErrNoServer)
+	Equal(t, strings.Contains(err.Error(), "/receipts"), false)
 }
 
 // session connects, and waits for the session.
