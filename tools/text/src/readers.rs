@@ -196,8 +196,10 @@ pub(crate) fn paho_java(_: Domain, number: i32) -> Option<(Status, Evidence)> {
 }
 
 /// The number takes precedence over the message, because newer servers may reword the message.
-pub(crate) fn jetstream_number(_: Status, number: i32) -> Option<(Status, Evidence)> {
-    listed(Domain::JETSTREAM, number).filter(|_| (10_000..11_000).contains(&number))
+pub(crate) fn jetstream_number(code: Status, number: i32) -> Option<(Status, Evidence)> {
+    same(code, number)
+        .or_else(|| listed(Domain::JETSTREAM, number))
+        .filter(|_| (10_000..11_000).contains(&number))
 }
 
 /// Numbers above 255 are extended codes, which contain the primary code in their low byte.
