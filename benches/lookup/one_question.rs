@@ -55,6 +55,7 @@ pub(crate) fn jetstream(err_code: i32, description: &str) -> bool {
         | 10226 => true,
         10005 => {
             description == "no replacement peer connected"
+                || description == "no suitable peers for placement"
                 || description.starts_with("no suitable peers for placement, peer offline")
         }
         0 | 10041 => matches!(

@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 365, 437, 564, 589, 631, 886, 939, 992, 1031, 1106, 1127, 1227, 1276, 1310, 1335, 1441, 1751, 1772, 1792, 1873, 1909, 2117, 2412, 2412, 2412, 2412, 2730, 2835, 2901, 2944, 2966, 2992, 3221, 3297, 3402, 3434, 3498, 3507, 3581, 3581, 3581, 3815, 3830, 3830, 3847];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 365, 437, 564, 589, 631, 887, 940, 993, 1032, 1107, 1128, 1228, 1277, 1311, 1336, 1442, 1752, 1773, 1793, 1874, 1910, 2118, 2413, 2413, 2413, 2413, 2731, 2836, 2902, 2945, 2967, 2993, 3222, 3298, 3403, 3435, 3499, 3508, 3582, 3582, 3582, 3816, 3831, 3831, 3848];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -647,6 +647,7 @@ nats:40 NATS_MAX_STATUS_VALUE|\
 jetstream:10002 JSAccountResourcesExceededErr|\
 jetstream:10003 JSBadRequestErr|\
 jetstream:10004 JSClusterIncompleteErr|\
+jetstream:10005 JSClusterNoPeersErrF|\
 jetstream:10005 JSClusterNoPeersErrF|\
 jetstream:10005 JSClusterNoPeersErrF|\
 jetstream:10005 JSClusterNoPeersErrF|\

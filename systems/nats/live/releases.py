@@ -5,6 +5,7 @@ server, such as "2.10"; see tests/setup/servers.mk.
 """
 
 import argparse
+import asyncio
 import base64
 import collections
 import concurrent.futures
@@ -26,6 +27,7 @@ os.environ.setdefault("DERRNO_SERVERS", "current")  # before `process` reads it
 sys.path[1:1] = str(ROOT / "tests/programs/python"), str(MATRIX)
 sys.dont_write_bytecode = True
 
+import derrno
 import process
 import servers
 from cell import ANSWER_TIMEOUT, DONE, DOUBT, FAILED, Program
@@ -133,6 +135,29 @@ def await_cluster():
         return replicas and all(replica["current"] for replica in replicas)
 
     await_with_restarts("every server has joined the cluster", is_healthy, servers.PORTS)
+
+
+def form_cluster():
+    """Creates a stream with three replicas while one server has yet to start."""
+
+    async def create():
+        nc = await servers.connect()
+        js = derrno.JetStream(nc, patience, on_retry=lambda failed: seen.add(failed.status.name))
+        await js.add_stream(name="early", num_replicas=len(servers.PORTS))
+        await nc.close()
+
+    def was_refused():
+        return creation.done() or "JSClusterNoPeersErrF" in seen
+
+    *early, late = servers.PORTS
+    seen, patience = set(), 2 * (MAX_RESTARTS * STUCK_SECONDS + process.TIMEOUT)
+    servers.SERVERS[late].end()
+    with concurrent.futures.ThreadPoolExecutor() as threads:
+        creation = threads.submit(asyncio.run, create())
+        await_with_restarts("two servers refuse the stream", was_refused, early)
+        servers.SERVERS[late].start()
+        await_cluster()
+        creation.result()
 
 
 def violations(name, calls):
@@ -354,7 +379,7 @@ def main():
         assert commands, f"no client is written in {options.language}"
         servers.launch(home, *(process.free_port() for _ in range(6)))
         try:
-            await_cluster()
+            form_cluster()
             for name, check in checks.items():
                 if options.check in ("all", name):
                     check(commands)

@@ -21,6 +21,7 @@ fn retry_follows_the_engines_decisions() {
 }
 
 /// The explorer imitates this acknowledgment for every language. Here a real server sends it.
+/// The script first checks that a stream can be created while the cluster forms.
 #[test]
 fn a_duplicate_that_nats_2_10_has_not_stored_is_not_done() {
     let mut check = Command::new(python());

@@ -147,6 +147,10 @@ fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
     }
     in_doubt(response(429, 10167, "too many requests"), Kind::THROTTLED);
     in_doubt(
+        response(400, 10005, "no suitable peers for placement"),
+        Kind::UNAVAILABLE,
+    );
+    in_doubt(
         response(400, 10005, "no replacement peer connected"),
         Kind::UNAVAILABLE,
     );

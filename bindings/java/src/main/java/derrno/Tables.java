@@ -523,6 +523,7 @@ final class Tables {
         t.row(10005, 2, 0x405660c, "JSClusterNoPeersErrF", "the preferred server is already the leader; no action is needed");
         t.row(10005, 3, 0x405660b, "JSClusterNoPeersErrF", "the preferred server is not in the group; check the server name");
         t.row(10005, 4, 0x405621a, "JSClusterNoPeersErrF", "a peer required by the placement is offline; wait for it, or add peers");
+        t.row(10005, 5, 0x405621a, "JSClusterNoPeersErrF", "the cluster is still forming, or has too few servers for the replica count; wait, and if the error persists, add servers or lower the replica count");
         t.row(10006, 0, 0x39707, "JSClusterNotActiveErr", "the operation requires a cluster, but the server is standalone; run the server as part of a cluster");
         t.row(10007, 0, 0x56315, "JSClusterNotAssignedErr", "this stream or consumer is not assigned to the responding server; verify any write on the current leader");
         t.row(10008, 0, 0x56317, "JSClusterNotAvailErr", "the cluster, stream or consumer has no leader; wait for the election, then verify any write before retrying");
@@ -782,6 +783,7 @@ final class Tables {
         t.wording(10012, 3, "error creating store for consumer");
         t.wording(10041, 4, "raft: cannot remove the last peer");
         t.wording(10012, 1, "replay policy can not be updated");
+        t.wording(10005, 5, "no suitable peers for placement");
         t.wording(10012, 1, "flow control can not be updated");
         t.wording(10012, 1, "storage type can not be updated");
         t.wording(10049, 2, "error creating store for stream");
