@@ -237,7 +237,7 @@ pub const UNSUPPORTED_VERSION: Code = Code::new(DOMAIN, 35);
 pub const TOPIC_ALREADY_EXISTS: Code = Code::new(DOMAIN, 36);
 /// `INVALID_PARTITIONS`: the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the partition count.
 pub const INVALID_PARTITIONS: Code = Code::new(DOMAIN, 37);
-/// `INVALID_REPLICATION_FACTOR`: the replication factor is below 1 or above the number of brokers; change the replication factor, or add brokers.
+/// `INVALID_REPLICATION_FACTOR`: the replication factor is above the number of registered brokers, or below 1; wait for brokers that are starting, and if the error persists, change the factor or add brokers.
 pub const INVALID_REPLICATION_FACTOR: Code = Code::new(DOMAIN, 38);
 /// `INVALID_REPLICA_ASSIGNMENT`: the replica assignment is invalid; check the list of replicas.
 pub const INVALID_REPLICA_ASSIGNMENT: Code = Code::new(DOMAIN, 39);
@@ -468,7 +468,7 @@ static DENSE: [u32; 337] = [
     0x8000a801, 0x3a825, 0x0, 0x35603, 0x103a223, 0x3630b, 0x39602, 0x56317, 0x56316, 0x3621d, 0x3631a, 0x3631a,
     0x103a604, 0x59812, 0x203a604, 0x32631b, 0x103621a, 0x56317, 0x56316, 0x39602, 0x103a604, 0x105a219, 0x5a219,
     0x39602, 0x143a514, 0x39702, 0x39602, 0x143a514, 0x39702, 0x1136510, 0x39604, 0x103a709, 0x103a709, 0x103a709,
-    0x103a602, 0x339707, 0x339708, 0x103a707, 0x103660c, 0x103a602, 0x39602, 0x39602, 0x39602, 0x56316, 0x39602,
+    0x103a602, 0x339707, 0x339708, 0x103a707, 0x103660c, 0x103a602, 0x3621a, 0x39602, 0x39602, 0x56316, 0x39602,
     0x103a707, 0x39602, 0x43a413, 0x33013, 0x43a812, 0x23a80d, 0x43a514, 0x39702, 0x36210, 0x5a812, 0x103a709,
     0x39707, 0x36511, 0x4a322, 0x3560b, 0x33a708, 0x43a414, 0x36210, 0x39707, 0x103660b, 0x39709, 0x3960d, 0x39709,
     0x39708, 0x39602, 0x3960d, 0x103660b, 0x139414, 0x135413, 0x3531a, 0x39707, 0x36315, 0x36215, 0x103a707, 0x59812,
@@ -638,7 +638,7 @@ static META: [Meta; 208] = [
     Meta::new(35, 0x103a707, 0, 0, 65535, 95, 0),
     Meta::new(36, 0x103660c, 0, 0, 65535, 17, 0),
     Meta::new(37, 0x103a602, 0, 0, 65535, 22, 0),
-    Meta::new(38, 0x39602, 0, 0, 65535, 22, 0),
+    Meta::new(38, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(39, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(40, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(41, 0x56316, 0, 0, 65535, 11, 0),
@@ -1112,7 +1112,7 @@ the request is invalid in the current SASL state, so the broker will close the c
 the broker does not support this API or API version; upgrade the client or the broker, whichever is older\0\
 the topic already exists, perhaps because an earlier attempt created it; use the existing topic, or choose another name\0\
 the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the partition count\0\
-the replication factor is below 1 or above the number of brokers; change the replication factor, or add brokers\0\
+the replication factor is above the number of registered brokers, or below 1; wait for brokers that are starting, and if the error persists, change the factor or add brokers\0\
 the replica assignment is invalid; check the list of replicas\0\
 a setting is invalid; check its name and value\0\
 the node is not, or is no longer, the active controller, but the change may already be in its log; find the controller, and verify the change before retrying\0\
@@ -1219,13 +1219,13 @@ static MESSAGES_AT: [u32; 209] = [
     3742, 3830, 3915, 4002, 4072, 4119, 4164, 4275, 4328, 4454, 4591, 4711, 4842, 4954, 5058, 5179, 5240, 5328, 5502,
     5646, 5784, 5837, 5925, 6091, 6224, 6350, 6496, 6539, 6615, 6797, 6958, 7130, 7309, 7366, 7438, 7556, 7699, 7834,
     7947, 7993, 8068, 8214, 8275, 8405, 8513, 8588, 8725, 8867, 8937, 8998, 9173, 9319, 9363, 9457, 9550, 9607, 9732,
-    9818, 9923, 10031, 10114, 10197, 10294, 10388, 10493, 10642, 10748, 10868, 11025, 11137, 11199, 11246, 11404,
-    11486, 11569, 11641, 11773, 11845, 12001, 12168, 12338, 12409, 12508, 12636, 12727, 12807, 12899, 13033, 13163,
-    13216, 13305, 13435, 13520, 13579, 13667, 13757, 13854, 13949, 13999, 14045, 14099, 14222, 14302, 14380, 14474,
-    14528, 14599, 14686, 14787, 14868, 14937, 14995, 15071, 15156, 15292, 15360, 15425, 15550, 15653, 15750, 15809,
-    15891, 16049, 16155, 16212, 16289, 16360, 16487, 16596, 16734, 16790, 16862, 16978, 17042, 17106, 17188, 17271,
-    17336, 17423, 17513, 17619, 17685, 17793, 17901, 17976, 18119, 18241, 18303, 18352, 18449, 18519, 18622, 18726,
-    18862, 18970, 19099, 19165, 19230, 19333, 19454, 19504, 19576, 19639, 19718, 19770, 19863, 19949, 20066, 20194,
+    9818, 9923, 10031, 10114, 10197, 10294, 10388, 10493, 10642, 10748, 10868, 11025, 11199, 11261, 11308, 11466,
+    11548, 11631, 11703, 11835, 11907, 12063, 12230, 12400, 12471, 12570, 12698, 12789, 12869, 12961, 13095, 13225,
+    13278, 13367, 13497, 13582, 13641, 13729, 13819, 13916, 14011, 14061, 14107, 14161, 14284, 14364, 14442, 14536,
+    14590, 14661, 14748, 14849, 14930, 14999, 15057, 15133, 15218, 15354, 15422, 15487, 15612, 15715, 15812, 15871,
+    15953, 16111, 16217, 16274, 16351, 16422, 16549, 16658, 16796, 16852, 16924, 17040, 17104, 17168, 17250, 17333,
+    17398, 17485, 17575, 17681, 17747, 17855, 17963, 18038, 18181, 18303, 18365, 18414, 18511, 18581, 18684, 18788,
+    18924, 19032, 19161, 19227, 19292, 19395, 19516, 19566, 19638, 19701, 19780, 19832, 19925, 20011, 20128, 20256,
 ];
 static NAME_SLOTS: [Slot; 242] = [
     Slot::new(2130, 27, 120), Slot::new(3784, 19, 189), Slot::new(1496, 18, 92), Slot::new(2652, 18, 140),

@@ -53,7 +53,7 @@ class KafkaDriver extends Driver {
                 () -> admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
                         .all()
                         .get());
-        rejected(
+        inDoubt(
                 "INVALID_REPLICATION_FACTOR",
                 () -> admin.createTopics(List.of(new NewTopic("wide", 1, (short) 9)))
                         .all()

@@ -384,7 +384,7 @@ final class Tables {
         t.row(35, 0, 0x103a707, "UNSUPPORTED_VERSION", "the broker does not support this API or API version; upgrade the client or the broker, whichever is older");
         t.row(36, 0, 0x103660c, "TOPIC_ALREADY_EXISTS", "the topic already exists, perhaps because an earlier attempt created it; use the existing topic, or choose another name");
         t.row(37, 0, 0x103a602, "INVALID_PARTITIONS", "the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the partition count");
-        t.row(38, 0, 0x39602, "INVALID_REPLICATION_FACTOR", "the replication factor is below 1 or above the number of brokers; change the replication factor, or add brokers");
+        t.row(38, 0, 0x3621a, "INVALID_REPLICATION_FACTOR", "the replication factor is above the number of registered brokers, or below 1; wait for brokers that are starting, and if the error persists, change the factor or add brokers");
         t.row(39, 0, 0x39602, "INVALID_REPLICA_ASSIGNMENT", "the replica assignment is invalid; check the list of replicas");
         t.row(40, 0, 0x39602, "INVALID_CONFIG", "a setting is invalid; check its name and value");
         t.row(41, 0, 0x56316, "NOT_CONTROLLER", "the node is not, or is no longer, the active controller, but the change may already be in its log; find the controller, and verify the change before retrying");
@@ -1628,7 +1628,7 @@ final class Tables {
         Exceptions.rule("org.apache.kafka.*.UnsupportedVersionException", KAFKA.find(35, 0), 0x103a707, false, "", "");
         Exceptions.rule("org.apache.kafka.*.TopicExistsException", KAFKA.find(36, 0), 0x103660c, false, "", "");
         Exceptions.rule("org.apache.kafka.*.InvalidPartitionsException", KAFKA.find(37, 0), 0x103a602, false, "", "");
-        Exceptions.rule("org.apache.kafka.*.InvalidReplicationFactorException", KAFKA.find(38, 0), 0x39602, false, "", "");
+        Exceptions.rule("org.apache.kafka.*.InvalidReplicationFactorException", KAFKA.find(38, 0), 0x3621a, false, "", "");
         Exceptions.rule("org.apache.kafka.*.InvalidReplicaAssignmentException", KAFKA.find(39, 0), 0x39602, false, "", "");
         Exceptions.rule("org.apache.kafka.*.InvalidConfigurationException", KAFKA.find(40, 0), 0x39602, false, "", "");
         Exceptions.rule("org.apache.kafka.*.NotControllerException", KAFKA.find(41, 0), 0x56316, false, "", "");
