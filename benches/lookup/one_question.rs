@@ -90,7 +90,14 @@ pub(crate) fn fluss(error_code: i32, message: &str) -> bool {
                 || message.starts_with("Fluss buffer exhausted: ")
                 || message.starts_with("Invalid server type: ")
                 || message.starts_with("Fluss hitting unexpected rpc error ")
+                || message
+                    .starts_with("Fluss hitting unexpected error Coordinator server not found")
+                || message.starts_with("Fluss hitting unexpected error No leader found for table")
         }
+        -1 => message.starts_with("java.lang.IllegalStateException: CoordinatorEventProcessor "),
+        4 => message == "Database fluss does not exist.",
+        7 => message.starts_with("Table not found: "),
+        17 => message.starts_with("Replication factor: "),
         _ => false,
     }
 }

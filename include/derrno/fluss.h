@@ -154,7 +154,8 @@ extern "C" {
 #endif // __cplusplus
 
 // Returns the status for a libfluss `Result`. All client-side errors have the number -2, so the
-// error message in `text` is used to distinguish them. `text` may be NULL.
+// error message in `text` is used to distinguish them, and to refine a few server errors.
+// `text` may be NULL.
 //
 // `text` is NULL or points to `len` bytes.
 struct derrno_status derrno_from_fluss(int32_t error_code, const char *text, size_t len);

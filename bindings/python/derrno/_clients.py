@@ -142,9 +142,7 @@ def _dqlitepy(error: Any, kind: type, marks: int) -> Status | None:
 
 
 def _fluss(error: Any, kind: type, marks: int) -> Status | None:
-    """Classifies by error number, and by message for client-side errors. FlussError's module is
-    `builtins`.
-    """
+    """Classifies by error number and message. FlussError's module is `builtins`."""
     number = getattr(error, "error_code", None)
     is_client_error = kind is getattr(sys.modules.get("fluss"), "FlussError", None)
     return (

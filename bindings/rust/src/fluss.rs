@@ -26,7 +26,7 @@ map_errors! {
         _ => crate::UNKNOWN,
     }
     @values
-    impl ApiError => (Status::new(Domain::FLUSS, error.code))
+    impl ApiError => (from_client(error.code, &error.message))
     impl AclError => (Status::new(Domain::FLUSS, error.code))
     impl BucketStatsError => (Status::new(Domain::FLUSS, error.code))
     impl FlussError => (Status::new(Domain::FLUSS, error.code()))

@@ -206,9 +206,9 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 77] = [
-    0, 15, 16, 17, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 32, 33, 34, 35, 36, 37, 38, 39, 40, 43, 44, 45, 46, 47,
-    50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78,
-    79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98,
+    0, 17, 20, 21, 23, 24, 25, 27, 28, 29, 31, 32, 33, 34, 35, 38, 39, 40, 41, 42, 44, 45, 46, 47, 50, 51, 52, 53, 54,
+    57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85,
+    86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -218,45 +218,54 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 22] = [
+static VARIANT_SLOTS: [Variant; 29] = [
     Variant::new(-2, 22, 0x19707), Variant::new(26, 2, 0x104a322), Variant::new(-2, 16, 0x51541c),
     Variant::new(-2, 19, 0x19602), Variant::new(-2, 26, 0x19602), Variant::new(36, 16, 0x1660b),
-    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 23, 0x15315), Variant::new(-2, 28, 0x19602),
-    Variant::new(-2, 17, 0x19221), Variant::new(-2, 24, 0x32631b), Variant::new(12, 2, 0x1056316),
-    Variant::new(-2, 18, 0x19602), Variant::new(-2, 21, 0x19707), Variant::new(1, 16, 0x2531a),
-    Variant::new(-2, 29, 0x19602), Variant::new(26, 1, 0x4a322), Variant::new(-2, 25, 0x35603),
-    Variant::new(21, 1, 0x3630b), Variant::new(12, 1, 0x5a318), Variant::new(21, 2, 0x103630b),
-    Variant::new(-2, 27, 0x19602),
+    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 23, 0x15315), Variant::new(-2, 29, 0x19602),
+    Variant::new(-2, 17, 0x19221), Variant::new(-2, 24, 0x32631b), Variant::new(7, 16, 0x101630b),
+    Variant::new(-2, 18, 0x19602), Variant::new(-2, 21, 0x19707), Variant::new(-2, 27, 0x19602),
+    Variant::new(-2, 30, 0x5531a), Variant::new(4, 16, 0x3520b), Variant::new(-2, 25, 0x35603),
+    Variant::new(-2, 31, 0x55317), Variant::new(-1, 17, 0x3660b), Variant::new(17, 16, 0x5521a),
+    Variant::new(-2, 28, 0x19602), Variant::new(12, 2, 0x1056316), Variant::new(1, 16, 0x2531a),
+    Variant::new(21, 1, 0x3630b), Variant::new(26, 1, 0x4a322), Variant::new(-1, 16, 0x3621a),
+    Variant::new(12, 1, 0x5a318), Variant::new(21, 2, 0x103630b),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 16] = [
-    0, 1, 65530, 0, 0, 0, 0, 6, 0, 5, 12, 2, 0, 0, 13, 19,
+static VARIANT_DISPLACEMENTS: [u16; 32] = [
+    0, 0, 1, 0, 0, 7, 0, 0, 0, 9, 19, 0, 0, 11, 19, 12, 0, 0, 14, 0, 0, 5, 2, 0, 0, 0, 15, 0, 0, 21, 0, 27,
 ];
-static VARIANT_ROWS: [u16; 22] = [
-    7, 49, 1, 4, 11, 60, 5, 8, 13, 2, 9, 31, 3, 6, 18, 14, 48, 10, 41, 30, 42, 12,
+static VARIANT_ROWS: [u16; 29] = [
+    7, 56, 1, 4, 11, 67, 5, 8, 14, 2, 9, 30, 3, 6, 12, 15, 26, 10, 16, 19, 43, 13, 37, 22, 48, 55, 18, 36, 49,
 ];
 pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 19] = [
-    Edge::new(109, 7, 10, 7, 255), Edge::new(100, 1, 4, 2, 255), Edge::new(32, 7, 8, 5, 255),
-    Edge::new(-2, 0, 1, 65535, 6), Edge::new(1, 0, 17, 14, 255), Edge::new(111, 1, 15, 12, 255),
-    Edge::new(104, 1, 7, 65535, 26), Edge::new(114, 7, 13, 10, 255), Edge::new(39, 1, 2, 0, 255),
-    Edge::new(98, 1, 3, 1, 255), Edge::new(101, 7, 9, 6, 255), Edge::new(119, 1, 16, 13, 255),
-    Edge::new(112, 7, 12, 9, 255), Edge::new(110, 1, 14, 11, 255), Edge::new(111, 7, 11, 8, 255),
-    Edge::new(103, 1, 6, 4, 255), Edge::new(101, 1, 5, 3, 255), Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 28] = [
+    Edge::new(39, 1, 2, 0, 255), Edge::new(32, 7, 8, 5, 255), Edge::new(103, 1, 6, 4, 255),
+    Edge::new(116, 13, 16, 12, 255), Edge::new(99, 13, 14, 10, 255), Edge::new(101, 7, 9, 6, 255),
+    Edge::new(106, 20, 21, 16, 255), Edge::new(-1, 0, 20, 65535, 0), Edge::new(110, 1, 17, 13, 255),
+    Edge::new(17, 0, 26, 21, 255), Edge::new(100, 1, 4, 2, 255), Edge::new(-2, 0, 1, 65535, 6),
+    Edge::new(111, 20, 22, 17, 255), Edge::new(114, 7, 13, 65535, 31), Edge::new(7, 0, 25, 20, 255),
+    Edge::new(98, 1, 3, 1, 255), Edge::new(112, 7, 12, 9, 255), Edge::new(110, 13, 15, 11, 255),
+    Edge::new(111, 7, 11, 8, 255), Edge::new(4, 0, 24, 19, 255), Edge::new(104, 1, 7, 65535, 26),
+    Edge::new(119, 1, 19, 15, 255), Edge::new(111, 1, 18, 14, 255), Edge::new(109, 7, 10, 7, 255),
+    Edge::new(1, 0, 23, 18, 255), Edge::new(101, 1, 5, 3, 255), Edge::EMPTY, Edge::EMPTY,
 ];
-static EDGE_DISPLACEMENTS: [u16; 16] = [
-    0, 65529, 0, 0, 65534, 3, 0, 8, 65530, 5, 6, 0, 0, 2, 12, 0,
+static EDGE_DISPLACEMENTS: [u16; 32] = [
+    9, 8, 65535, 11, 0, 0, 0, 0, 4, 0, 7, 0, 0, 8, 12, 8, 8, 65529, 15, 22, 65529, 0, 23, 65531, 0, 0, 65530, 22, 21,
+    1, 0, 0,
 ];
-static WORDED_ROWS: [Rule; 15] = [
+static WORDED_ROWS: [Rule; 22] = [
     Rule::new(-2, 28, 0, 3, 65535), Rule::new(-2, 17, 13, 2, 65535), Rule::new(-2, 23, 40, 2, 65535),
     Rule::new(-2, 27, 64, 3, 65535), Rule::new(-2, 29, 91, 2, 65535), Rule::new(-2, 20, 132, 2, 65535),
     Rule::new(-2, 19, 162, 2, 65535), Rule::new(-2, 18, 197, 2, 65535), Rule::new(-2, 21, 237, 2, 65535),
-    Rule::new(-2, 24, 282, 2, 65535), Rule::new(-2, 25, 319, 3, 65535), Rule::new(-2, 26, 391, 3, 65535),
-    Rule::new(-2, 22, 422, 2, 65535), Rule::new(-2, 16, 450, 2, 65535), Rule::new(1, 16, 474, 2, 65535),
+    Rule::new(-2, 24, 282, 2, 65535), Rule::new(-2, 30, 319, 2, 65535), Rule::new(-2, 31, 400, 2, 65535),
+    Rule::new(-2, 25, 467, 3, 65535), Rule::new(-2, 26, 539, 3, 65535), Rule::new(-2, 22, 570, 2, 65535),
+    Rule::new(-2, 16, 598, 2, 65535), Rule::new(-1, 16, 622, 2, 65535), Rule::new(-1, 17, 706, 3, 65535),
+    Rule::new(1, 16, 843, 2, 65535), Rule::new(4, 16, 915, 1, 65535), Rule::new(7, 16, 946, 2, 65535),
+    Rule::new(17, 16, 965, 3, 65535),
 ];
-static WORDINGS: [u8; 546] = *b"\
+static WORDINGS: [u8; 1027] = *b"\
 \x07Field \'\x03\': \x00\
 \x18Fluss buffer exhausted: \x01.\
 \x15Invalid server type: \x01.\
@@ -267,18 +276,25 @@ static WORDINGS: [u8; 546] = *b"\
 \x25Fluss hitting illegal argument error \x01.\
 \x2aFluss hitting unsupported operation error \x01.\
 \x23Fluss hitting unexpected rpc error \x00\
+\x4fFluss hitting unexpected error Coordinator server not found in cluster metadata\x00\
+\x41Fluss hitting unexpected error No leader found for table bucket: \x00\
 \x33Fluss hitting unexpected error The fetching offset \x12 is out of range: \x00\
 \x0fUnknown field \'\x0d\'. Expected: \x00\
 \x19Unsupported API version: \x01.\
 \x15Fluss writer closed: \x01.\
+\x52java.lang.IllegalStateException: CoordinatorEventProcessor is not initialized yet.\x00\
+\x48org.apache.fluss.exception.FlussRuntimeException: Failed to get tables \'\x3eCaused by: org.apache.fluss.exception.TableNotExistException: \x00\
 \x45Fluss hitting unexpected rpc error connection error: ConnectionError(\x01)\
+\x1eDatabase fluss does not exist.\
+\x11Table not found: \x00\
+\x14Replication factor: \x27 larger than available tablet servers: \x00\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 99] = [
+static META: [Meta; 106] = [
     Meta::new(-2, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(-2, 0x51541c, 16, 0, 65535, 107, 0),
     Meta::new(-2, 0x19221, 17, 0, 65535, 12, 0),
@@ -294,16 +310,22 @@ static META: [Meta; 99] = [
     Meta::new(-2, 0x19602, 27, 0, 65535, 22, 0),
     Meta::new(-2, 0x19602, 28, 0, 65535, 22, 0),
     Meta::new(-2, 0x19602, 29, 0, 65535, 22, 0),
+    Meta::new(-2, 0x5531a, 30, 0, 65535, 111, 0),
+    Meta::new(-2, 0x55317, 31, 0, 65535, 11, 0),
     Meta::new(-1, 0x3a825, 0, 0, 30, 131, 0),
+    Meta::new(-1, 0x3621a, 16, 0, 30, 111, 0),
+    Meta::new(-1, 0x3660b, 17, 0, 30, 2, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x32631b, 0, 0, 31, 104, 0),
     Meta::new(1, 0x2531a, 16, 0, 65535, 111, 0),
     Meta::new(2, 0x103a707, 0, 0, 32, 95, 0),
     Meta::new(3, 0x3a223, 0, 0, 33, 74, 0),
     Meta::new(4, 0x3560b, 0, 0, 34, 2, 0),
+    Meta::new(4, 0x3520b, 16, 0, 34, 2, 0),
     Meta::new(5, 0x3960d, 0, 0, 35, 39, 0),
     Meta::new(6, 0x3660c, 0, 0, 36, 17, 0),
     Meta::new(7, 0x103660b, 0, 0, 37, 2, 0),
+    Meta::new(7, 0x101630b, 16, 0, 65535, 2, 0),
     Meta::new(8, 0x3560c, 0, 0, 38, 17, 0),
     Meta::new(9, 0x103630b, 0, 0, 39, 2, 0),
     Meta::new(10, 0x4a322, 0, 0, 40, 5, 0),
@@ -316,6 +338,7 @@ static META: [Meta; 99] = [
     Meta::new(15, 0x39602, 0, 0, 45, 22, 0),
     Meta::new(16, 0x39602, 0, 0, 46, 22, 0),
     Meta::new(17, 0x39602, 0, 0, 47, 22, 0),
+    Meta::new(17, 0x5521a, 16, 0, 47, 111, 0),
     Meta::new(18, 0x39602, 0, 0, 48, 22, 0),
     Meta::new(19, 0x35603, 0, 0, 49, 34, 0),
     Meta::new(20, 0x39602, 0, 0, 50, 22, 0),
@@ -379,7 +402,7 @@ static META: [Meta; 99] = [
     Meta::new(73, 0x103621f, 0, 0, 103, 11, 0),
     Meta::new(74, 0x536415, 0, 0, 104, 116, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 99] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 106] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 CLIENT_ERROR\0\
@@ -397,6 +420,10 @@ CLIENT_ERROR\0\
 CLIENT_ERROR\0\
 CLIENT_ERROR\0\
 CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+UNKNOWN_SERVER_ERROR\0\
+UNKNOWN_SERVER_ERROR\0\
 UNKNOWN_SERVER_ERROR\0\
 NONE\0\
 NETWORK_EXCEPTION\0\
@@ -404,8 +431,10 @@ NETWORK_EXCEPTION\0\
 UNSUPPORTED_VERSION\0\
 CORRUPT_MESSAGE\0\
 DATABASE_NOT_EXIST\0\
+DATABASE_NOT_EXIST\0\
 DATABASE_NOT_EMPTY\0\
 DATABASE_ALREADY_EXIST\0\
+TABLE_NOT_EXIST\0\
 TABLE_NOT_EXIST\0\
 TABLE_ALREADY_EXIST\0\
 SCHEMA_NOT_EXIST\0\
@@ -418,6 +447,7 @@ RECORD_TOO_LARGE_EXCEPTION\0\
 CORRUPT_RECORD_EXCEPTION\0\
 INVALID_TABLE_EXCEPTION\0\
 INVALID_DATABASE_EXCEPTION\0\
+INVALID_REPLICATION_FACTOR\0\
 INVALID_REPLICATION_FACTOR\0\
 INVALID_REQUIRED_ACKS\0\
 LOG_OFFSET_OUT_OF_RANGE_EXCEPTION\0\
@@ -482,12 +512,13 @@ STORAGE_BACKPRESSURE_EXCEPTION\0\
 HISTORICAL_PARTITION_THROTTLED\0\
 INVALID_BUCKET_ROUTING\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 100] = [
-    0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 156, 169, 182, 195, 216, 221, 239, 257, 277, 293, 312, 331,
-    354, 370, 390, 407, 429, 450, 473, 496, 519, 546, 571, 595, 622, 649, 671, 705, 737, 771, 805, 839, 872, 902, 932,
-    949, 967, 985, 1003, 1037, 1080, 1110, 1135, 1167, 1196, 1224, 1250, 1272, 1293, 1314, 1346, 1374, 1399, 1437,
-    1459, 1484, 1517, 1548, 1576, 1599, 1627, 1651, 1676, 1707, 1740, 1775, 1799, 1824, 1853, 1883, 1911, 1938, 1972,
-    2002, 2030, 2065, 2095, 2112, 2145, 2161, 2180, 2201, 2219, 2237, 2277, 2308, 2339, 2362,
+static NAMES_AT: [u32; 107] = [
+    0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 156, 169, 182, 195, 208, 221, 242, 263, 284, 289, 307, 325,
+    345, 361, 380, 399, 418, 441, 457, 473, 493, 510, 532, 553, 576, 599, 622, 649, 674, 698, 725, 752, 779, 801, 835,
+    867, 901, 935, 969, 1002, 1032, 1062, 1079, 1097, 1115, 1133, 1167, 1210, 1240, 1265, 1297, 1326, 1354, 1380,
+    1402, 1423, 1444, 1476, 1504, 1529, 1567, 1589, 1614, 1647, 1678, 1706, 1729, 1757, 1781, 1806, 1837, 1870, 1905,
+    1929, 1954, 1983, 2013, 2041, 2068, 2102, 2132, 2160, 2195, 2225, 2242, 2275, 2291, 2310, 2331, 2349, 2367, 2407,
+    2438, 2469, 2492,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
@@ -512,6 +543,18 @@ Unknown field '{name}'. Expected: {names}\0\
 Expected {expected} elements, got {found}\0\
 Field '{name}': {message}\0\
 Missing value for non-nullable field '{name}'\0\
+Fluss hitting unexpected error Coordinator server not found in cluster metadata{more}\0\
+Fluss hitting unexpected error No leader found for table bucket: {bucket}\0\
+\0\
+CoordinatorEventProcessor is not initialized yet\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Database fluss does not exist.\0\
 \0\
 \0\
 \0\
@@ -528,12 +571,7 @@ Missing value for non-nullable field '{name}'\0\
 \0\
 \0\
 \0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
+Replication factor: {factor} larger than available tablet servers: {count}\0\
 \0\
 \0\
 \0\
@@ -597,16 +635,16 @@ Cannot safely reroute writes from missing partition {partition}\0\
 \0\
 \0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 100] = [
-    0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 450, 492, 534, 560, 606, 607, 608, 609, 610, 611, 612, 613, 614,
-    615, 616, 617, 618, 619, 620, 621, 622, 623, 624, 625, 626, 627, 628, 629, 630, 631, 632, 633, 634, 635, 636, 637,
-    638, 639, 640, 641, 642, 643, 644, 645, 646, 647, 648, 649, 650, 651, 715, 716, 717, 718, 719, 720, 721, 722, 723,
-    724, 725, 726, 727, 728, 729, 730, 731, 732, 733, 734, 735, 736, 737, 738, 739, 740, 741, 742, 743, 744, 745, 746,
-    747, 748, 749, 750, 751, 752, 753,
+static TEXTS_AT: [u32; 107] = [
+    0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 450, 492, 534, 560, 606, 692, 766, 767, 816, 817, 818, 819, 820,
+    821, 822, 823, 854, 855, 856, 857, 858, 859, 860, 861, 862, 863, 864, 865, 866, 867, 868, 869, 870, 945, 946, 947,
+    948, 949, 950, 951, 952, 953, 954, 955, 956, 957, 958, 959, 960, 961, 962, 963, 964, 965, 966, 967, 968, 1032,
+    1033, 1034, 1035, 1036, 1037, 1038, 1039, 1040, 1041, 1042, 1043, 1044, 1045, 1046, 1047, 1048, 1049, 1050, 1051,
+    1052, 1053, 1054, 1055, 1056, 1057, 1058, 1059, 1060, 1061, 1062, 1063, 1064, 1065, 1066, 1067, 1068, 1069, 1070,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying\0\
-the writer is closed and did not accept the record; create a new writer\0\
+the connection can no longer write and did not accept the record; open a new connection\0\
 the write buffer stayed full, so the record was not accepted; reduce the write rate or increase the buffer size\0\
 an argument was rejected before anything was sent; check the values passed to the client\0\
 a row does not match the schema; compare the row with the table's columns and types\0\
@@ -620,16 +658,22 @@ a row has a field that is not in the schema; remove the field or correct its nam
 a row has the wrong number of fields; supply one field for each column\0\
 a value does not match the type of its column; convert the value to the column's type\0\
 a row has no value for a non-nullable column; supply a value for that column\0\
+the bootstrap server did not know the coordinator yet, so the request was not sent; retry on a new connection\0\
+a bucket has no known leader, so its offsets cannot be listed; wait for the election, and retry\0\
 the server failed without a specific error code; see the error message for details, and verify any write before retrying\0\
+the coordinator is not ready yet; wait for it, and verify any write before retrying\0\
+the table whose metadata was requested does not exist; create it or check the name\0\
 the request succeeded; no action is needed\0\
 the connection was lost before the response arrived; refresh metadata, and verify any write before retrying\0\
 the client could not connect, so the request was not sent; check that the server is running and that its address is correct\0\
 the peer does not support this API or version; upgrade the client or the server, whichever is older\0\
 a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists\0\
 the database does not exist; create it or check the name\0\
+the default database does not exist, as in a new cluster that is still starting; wait, and create it if the error persists\0\
 the database still contains tables; drop them first\0\
 the database already exists, possibly created by this request; use the existing database or choose another name\0\
 the table does not exist; create it or check the name\0\
+the client has no metadata for the table, as when it knows no tablet server; call `get_table` again, and if the error persists, check that the table exists and that you may access it\0\
 the table already exists; use the existing table or choose another name\0\
 the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying\0\
 the server's log store failed; refresh metadata, and verify any write before retrying\0\
@@ -642,6 +686,7 @@ a batch was corrupt on arrival, and an earlier attempt may have been stored; ver
 the table's name, descriptor or type is invalid for this call; check the table name and definition\0\
 the database name is invalid; choose another name\0\
 the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers\0\
+too few tablet servers are running for the replication factor; wait for them, and if the error persists, add servers or lower the factor\0\
 the `acks` value is invalid; set a supported value\0\
 the offset is outside the retained log; choose a new start offset\0\
 a key-value call was made on a log table; use a table with a primary key\0\
@@ -705,36 +750,36 @@ the key-value store is close to a write stall, and an earlier attempt may have b
 too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying\0\
 the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 100] = [
-    0, 145, 217, 329, 418, 502, 582, 690, 825, 910, 1020, 1110, 1192, 1263, 1349, 1426, 1547, 1590, 1698, 1822, 1922,
-    2066, 2123, 2175, 2287, 2341, 2413, 2554, 2640, 2741, 2858, 2966, 3100, 3169, 3324, 3423, 3473, 3605, 3656, 3722,
-    3795, 3940, 4109, 4289, 4458, 4543, 4602, 4720, 4816, 4939, 5074, 5153, 5287, 5423, 5537, 5673, 5753, 5852, 5943,
-    6035, 6149, 6271, 6336, 6411, 6496, 6567, 6651, 6742, 6845, 6950, 7055, 7171, 7250, 7330, 7408, 7492, 7546, 7640,
-    7704, 7851, 7954, 8026, 8117, 8168, 8230, 8294, 8444, 8505, 8575, 8663, 8725, 8801, 8899, 8972, 9055, 9207, 9314,
-    9459, 9622, 9774,
+static MESSAGES_AT: [u32; 107] = [
+    0, 145, 233, 345, 434, 518, 598, 706, 841, 926, 1036, 1126, 1208, 1279, 1365, 1442, 1552, 1648, 1769, 1853, 1936,
+    1979, 2087, 2211, 2311, 2455, 2512, 2635, 2687, 2799, 2853, 3036, 3108, 3249, 3335, 3436, 3553, 3661, 3795, 3864,
+    4019, 4118, 4168, 4300, 4437, 4488, 4554, 4627, 4772, 4941, 5121, 5290, 5375, 5434, 5552, 5648, 5771, 5906, 5985,
+    6119, 6255, 6369, 6505, 6585, 6684, 6775, 6867, 6981, 7103, 7168, 7243, 7328, 7399, 7483, 7574, 7677, 7782, 7887,
+    8003, 8082, 8162, 8240, 8324, 8378, 8472, 8536, 8683, 8786, 8858, 8949, 9000, 9062, 9126, 9276, 9337, 9407, 9495,
+    9557, 9633, 9731, 9804, 9887, 10039, 10146, 10291, 10454, 10606,
 ];
 static NAME_SLOTS: [Slot; 83] = [
-    Slot::new(1599, 27, 71), Slot::new(1627, 23, 72), Slot::new(1374, 24, 63), Slot::new(949, 17, 47),
-    Slot::new(2362, 34, 83), Slot::new(2002, 27, 85), Slot::new(595, 26, 35), Slot::new(2065, 29, 87),
-    Slot::new(2219, 17, 94), Slot::new(2237, 39, 95), Slot::new(1135, 31, 54), Slot::new(1080, 29, 52),
-    Slot::new(257, 19, 19), Slot::new(1459, 24, 66), Slot::new(1003, 33, 50), Slot::new(331, 22, 23),
-    Slot::new(293, 18, 21), Slot::new(2397, 30, 84), Slot::new(407, 21, 27), Slot::new(622, 26, 36),
-    Slot::new(1853, 29, 80), Slot::new(737, 33, 40), Slot::new(932, 16, 46), Slot::new(2145, 15, 90),
-    Slot::new(429, 20, 28), Slot::new(571, 23, 34), Slot::new(195, 20, 15), Slot::new(872, 29, 44),
-    Slot::new(902, 29, 45), Slot::new(1938, 33, 83), Slot::new(390, 16, 26), Slot::new(370, 19, 25),
-    Slot::new(2308, 30, 97), Slot::new(1167, 28, 55), Slot::new(546, 24, 33), Slot::new(221, 17, 17),
-    Slot::new(2095, 16, 88), Slot::new(2030, 34, 86), Slot::new(1707, 32, 75), Slot::new(1824, 28, 79),
-    Slot::new(1484, 32, 67), Slot::new(1346, 27, 62), Slot::new(705, 31, 39), Slot::new(1399, 37, 64),
-    Slot::new(1517, 30, 68), Slot::new(1037, 42, 51), Slot::new(1972, 29, 84), Slot::new(1224, 25, 57),
-    Slot::new(2180, 20, 92), Slot::new(1110, 24, 53), Slot::new(2339, 22, 98), Slot::new(2201, 17, 93),
-    Slot::new(1437, 21, 65), Slot::new(1196, 27, 56), Slot::new(1740, 34, 76), Slot::new(277, 15, 20),
-    Slot::new(0, 12, 0), Slot::new(1272, 20, 59), Slot::new(839, 32, 43), Slot::new(1548, 27, 69),
-    Slot::new(312, 18, 22), Slot::new(2161, 18, 91), Slot::new(1314, 31, 61), Slot::new(1911, 26, 82),
-    Slot::new(1651, 24, 73), Slot::new(1576, 22, 70), Slot::new(354, 15, 24), Slot::new(1775, 23, 77),
-    Slot::new(519, 26, 32), Slot::new(1676, 30, 74), Slot::new(2112, 32, 89), Slot::new(2277, 30, 96),
-    Slot::new(671, 33, 38), Slot::new(1250, 21, 58), Slot::new(649, 21, 37), Slot::new(1799, 24, 78),
-    Slot::new(216, 4, 16), Slot::new(1883, 27, 81), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
-    Slot::new(450, 22, 29), Slot::new(0, 12, 0),
+    Slot::new(1729, 27, 78), Slot::new(1757, 23, 79), Slot::new(1504, 24, 70), Slot::new(1079, 17, 54),
+    Slot::new(2492, 34, 90), Slot::new(2132, 27, 92), Slot::new(698, 26, 41), Slot::new(2195, 29, 94),
+    Slot::new(2349, 17, 101), Slot::new(2367, 39, 102), Slot::new(1265, 31, 61), Slot::new(1210, 29, 59),
+    Slot::new(325, 19, 23), Slot::new(1589, 24, 73), Slot::new(1133, 33, 57), Slot::new(418, 22, 28),
+    Slot::new(361, 18, 25), Slot::new(2527, 30, 91), Slot::new(510, 21, 33), Slot::new(725, 26, 42),
+    Slot::new(1983, 29, 87), Slot::new(867, 33, 47), Slot::new(1062, 16, 53), Slot::new(2275, 15, 97),
+    Slot::new(532, 20, 34), Slot::new(674, 23, 40), Slot::new(221, 20, 17), Slot::new(1002, 29, 51),
+    Slot::new(1032, 29, 52), Slot::new(2068, 33, 90), Slot::new(493, 16, 32), Slot::new(473, 19, 31),
+    Slot::new(2438, 30, 104), Slot::new(1297, 28, 62), Slot::new(649, 24, 39), Slot::new(289, 17, 21),
+    Slot::new(2225, 16, 95), Slot::new(2160, 34, 93), Slot::new(1837, 32, 82), Slot::new(1954, 28, 86),
+    Slot::new(1614, 32, 74), Slot::new(1476, 27, 69), Slot::new(835, 31, 46), Slot::new(1529, 37, 71),
+    Slot::new(1647, 30, 75), Slot::new(1167, 42, 58), Slot::new(2102, 29, 91), Slot::new(1354, 25, 64),
+    Slot::new(2310, 20, 99), Slot::new(1240, 24, 60), Slot::new(2469, 22, 105), Slot::new(2331, 17, 100),
+    Slot::new(1567, 21, 72), Slot::new(1326, 27, 63), Slot::new(1870, 34, 83), Slot::new(345, 15, 24),
+    Slot::new(0, 12, 0), Slot::new(1402, 20, 66), Slot::new(969, 32, 50), Slot::new(1678, 27, 76),
+    Slot::new(399, 18, 27), Slot::new(2291, 18, 98), Slot::new(1444, 31, 68), Slot::new(2041, 26, 89),
+    Slot::new(1781, 24, 80), Slot::new(1706, 22, 77), Slot::new(441, 15, 29), Slot::new(1905, 23, 84),
+    Slot::new(622, 26, 38), Slot::new(1806, 30, 81), Slot::new(2242, 32, 96), Slot::new(2407, 30, 103),
+    Slot::new(801, 33, 45), Slot::new(1380, 21, 65), Slot::new(779, 21, 44), Slot::new(1929, 24, 85),
+    Slot::new(284, 4, 20), Slot::new(2013, 27, 88), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(553, 22, 35), Slot::new(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 41, 0, 31, 39, 65523, 0, 11, 0, 13, 35, 0, 65530, 5, 0, 30, 25, 65521, 65498, 33, 65535, 65513, 65534, 0, 23,
@@ -742,7 +787,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     46, 3, 0, 63, 0, 32, 5, 65535, 13, 0, 0, 14,
 ];
 static ALIAS_ROWS: [u16; 2] = [
-    83, 84,
+    90, 91,
 ];
 pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

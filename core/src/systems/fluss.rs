@@ -7,7 +7,8 @@ use crate::table::Worded;
 /// (`Result`).
 ///
 /// A server error number is preserved, and 0 means success. All client-side failures have the code
-/// [`CLIENT_ERROR`], so the message selects their verdict. It may be empty.
+/// [`CLIENT_ERROR`], so the message selects their verdict. It also refines a few server errors,
+/// such as those of a cluster that is starting. It may be empty.
 ///
 /// ```
 /// use derrno::{Kind, codes::fluss};

@@ -10,8 +10,7 @@
 
 use super::bytes::{Bytes, inside};
 use super::{Decoded, PeerError};
-use crate::domain::Domain;
-use crate::status::Status;
+use crate::generated::fluss::from_client;
 
 /// The protobuf field that holds the error code in an item's message. The error text is in the next
 /// field.
@@ -68,7 +67,7 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
         // An error frame must have a nonzero code.
         (None | Some(0), _) => Err(Decoded::Malformed(start)),
         (Some(code), message) => {
-            let mut failure = PeerError::new(Status::new(Domain::FLUSS, code), message, input.at);
+            let mut failure = PeerError::new(from_client(code, message), message, input.at);
             failure.closes |= kind == 2;
             Ok(Decoded::Failed(failure))
         }
@@ -83,11 +82,9 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
 pub fn item(message: &[u8], code_field: CodeField) -> Decoded<'_> {
     match inside(code_and_text(message, code_field as u64), 0, message.len()) {
         Ok((None | Some(0), _)) => Decoded::NotAnError(message.len()),
-        Ok((Some(code), text)) => Decoded::Failed(PeerError::new(
-            Status::new(Domain::FLUSS, code),
-            text,
-            message.len(),
-        )),
+        Ok((Some(code), text)) => {
+            Decoded::Failed(PeerError::new(from_client(code, text), text, message.len()))
+        }
         Err(malformed) => malformed,
     }
 }

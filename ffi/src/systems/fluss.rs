@@ -6,7 +6,8 @@ use crate::code::derrno_status;
 use crate::pointer::bytes;
 
 /// Returns the status for a libfluss `Result`. All client-side errors have the number -2, so the
-/// error message in `text` is used to distinguish them. `text` may be NULL.
+/// error message in `text` is used to distinguish them, and to refine a few server errors.
+/// `text` may be NULL.
 ///
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]

@@ -53,12 +53,13 @@ public class Client {
         System.out.println(request[0] + "\t" + outcome);
     }
 
-    /** Returns the code of the outermost cause that has one. */
+    /** Returns the code of the outermost cause that has one, and the start of its message. */
     private static String code(Throwable error) {
         return error == null
                 ? "?"
                 : error instanceof ApiException
-                        ? "fluss:" + Errors.forException(error).code()
+                        ? Errors.forException(error).code() + "="
+                                + String.valueOf(error.getMessage()).split("[\t\n]", 2)[0]
                         : code(error.getCause());
     }
 

@@ -5,7 +5,7 @@ creates the named connection. The Java and Rust programs read one request per li
 (`id connection operation arguments...`) and write `id code text` when the request completes. The
 fields are separated by tabs, and form feeds replace newlines in the error text. The code is empty
 on success. For an exception that has no code, it is "?", and derrno classifies the exception by its
-message.
+message. Java writes other codes as `number=message`.
 """
 
 import asyncio
@@ -109,16 +109,16 @@ class Program(Client):
         for line in self.process.stdout:
             number, code, text = line.rstrip("\n").split("\t", 2)
             text = text.replace("\f", "\n")
-            self.pending.pop(number).set_result(
-                Result(
-                    scenario.recognize(text)
-                    if code == "?"
-                    else derrno.Status.parse(code)
-                    if code
-                    else None,
-                    text,
-                )
-            )
+            self.pending.pop(number).set_result(Result(parse(code, text), text))
+
+
+def parse(code, text):
+    if code == "?":
+        return scenario.recognize(text)
+    number, has_message, message = code.partition("=")
+    if has_message:
+        return derrno.from_error(fluss.FlussError(message, int(number)))
+    return derrno.Status.parse(code) if code else None
 
 
 def java(classes, log=None, request_timeout="30s"):

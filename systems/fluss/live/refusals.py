@@ -3,9 +3,10 @@
 import os
 import time
 
+import jvm
 import scenario
 from clients import sent_once, sent_once_to_leader
-from process import refusing, until
+from process import TIMEOUT, child, is_listening, refusing, until
 
 REPLICATED = "table.replication.factor", "3"
 
@@ -47,6 +48,7 @@ def databases_and_tables(stage):
     stage.refused("too many buckets", "create_table", "shop.new", 5, *REPLICATED)
     stage.refused("an invalid table option", "create_table", "shop.new", 1, "table.log.ttl", "soon")
     stage.refused("drop a missing table", "drop_table", "shop.missing")
+    stage.fails("open a missing table", "open", "shop.missing", by=[stage.python, stage.rust])
     stage.refused(
         "alter a fixed option",
         "alter_table",
@@ -233,9 +235,28 @@ def broken_servers(stage):
 
     until("the tablet servers know that the leader is gone", sees_no_leader)
     stage.fails("read a bucket that has no leader", "offset_at", table, 0, by=[stage.java])
+    native = [stage.python, stage.rust]
+    for client in native:
+        client.connect("main", stage.fluss.bootstrap)
+    stage.fails("read a bucket that has no leader", "offset_at", table, 0, by=native)
 
+    # A coordinator listens, but is not ready, while its predecessor is still registered.
+    coordinator = stage.fluss.coordinator
+    coordinator.end()
     node.restart("tablet-server.rack=one")
-    stage.fluss.coordinator.restart("authorizer.enabled=false")
+    for client in native:
+        client.connect("main", f"127.0.0.1:{node.port}")
+    stage.fails("open a table through a starting server", "open", "shop.log", by=native)
+    stage.fails("drop a table through a starting server", "drop_table", "shop.log", by=native)
+    coordinator.command.append("-Dauthorizer.enabled=false")
+    coordinator.start()
+    until("the coordinator listens", lambda: is_listening(coordinator.port))
+    connect = "connect", stage.fluss.bootstrap, 0, "false", "all", ""
+    stage.fails("the coordinator is starting", *connect, connection="refused")
+    java = child(jvm.program("fluss-client", "FlussDriver", "starting", stage.fluss.bootstrap))
+    assert java.wait(TIMEOUT) == 0, "the Java library does not wait for the coordinator"
+    stage.fluss.zookeeper.delete(coordinator.registration)
+    coordinator.up()
     stage.java.connect("main", stage.fluss.bootstrap)
     stage.java.do("main", "create_database", "ready")
     stage.refused(

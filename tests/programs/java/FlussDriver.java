@@ -14,11 +14,20 @@ class FlussDriver extends Driver {
     private UpsertWriter keyed;
 
     public static void main(String[] args) {
+        if (args.length > 0 && args[0].equals("starting")) {
+            System.setOut(System.err); // the client logs to standard output
+            System.exit(isRetried(() -> connect(args[1])) ? 0 : 1);
+        }
         new FlussDriver().run(args);
+    }
+
+    private static boolean isRetried(Retry.Action<Exception> call) {
+        return Derrno.mayRetry(thrown(call), Operation.SINGLE_WRITE);
     }
 
     private static Connection connect(String address) {
         var settings = Configuration.fromMap(Map.of("bootstrap.servers", address));
+        FlussWrites.SETTINGS.forEach(settings::setString);
         return ConnectionFactory.createConnection(settings);
     }
 
@@ -67,10 +76,11 @@ class FlussDriver extends Driver {
                 "INVALID_TABLE_EXCEPTION",
                 () -> admin.createTable(TablePath.of("a", "a b"), builder.build(), false)
                         .get());
-        rejected(
-                "INVALID_REPLICATION_FACTOR",
+        Retry.Action<Exception> createWide =
                 () -> admin.createTable(none, builder.build().withReplicationFactor(9), false)
-                        .get());
+                        .get();
+        rejected("INVALID_REPLICATION_FACTOR", createWide);
+        same(true, isRetried(createWide));
         rejected(
                 "TABLE_NOT_PARTITIONED_EXCEPTION",
                 () -> admin.createPartition(path, north, false).get());
@@ -108,5 +118,27 @@ class FlussDriver extends Driver {
         connection.close();
         int columns = table.getTableInfo().getRowType().getFieldCount();
         rejected("CLIENT_ERROR", () -> writer.append(new GenericRow(columns)));
+
+        var tiny = Configuration.fromMap(Map.of(
+                "bootstrap.servers",
+                address,
+                "client.writer.buffer.memory-size",
+                "512kb",
+                "client.writer.buffer.per-request-memory-size",
+                "128kb",
+                "client.writer.batch-size",
+                "128kb",
+                "client.writer.buffer.wait-timeout",
+                "0ms"));
+        var flooded = ConnectionFactory.createConnection(tiny)
+                .getTable(claimed)
+                .newAppend()
+                .createWriter();
+        var large = GenericRow.of(BinaryString.fromString("x".repeat(100_000)));
+        same(true, isRetried(() -> {
+            for (long end = System.nanoTime() + PATIENCE.toNanos(); System.nanoTime() < end; ) {
+                flooded.append(large);
+            }
+        }));
     }
 }

@@ -153,7 +153,7 @@ fn a_code_without_text_rules_does_not_read_the_message() {
         sqlstate::from_error("23505", "ERROR", Unread),
         nats::from_client(nats::ERR.native(), 10071, Unread),
         jetstream::from_error(10059, 404, Unread),
-        fluss::from_client(7, Unread),
+        fluss::from_client(12, Unread),
     ] {
         assert!(!status.verdict().is_unlisted(), "{status}");
     }

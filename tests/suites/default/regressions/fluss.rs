@@ -1,7 +1,7 @@
 //! Regression tests for Fluss.
 
 use derrno::codes::fluss;
-use derrno::{Advice, Domain, Kind, Status};
+use derrno::{Advice, Domain, Kind, Operation, Status};
 
 use super::{in_doubt, refused};
 
@@ -32,7 +32,7 @@ fn client_error_is_identified_by_its_text() {
         fluss::from_client(-2, b"Fluss hitting unexpected error what: None"),
         Kind::UNKNOWN,
     );
-    // The text does not affect a server error code.
+    // The client's texts do not affect a server error code.
     assert_eq!(
         fluss::from_client(44, b"Fluss writer closed: x."),
         Status::new(Domain::FLUSS, 44)
@@ -42,6 +42,44 @@ fn client_error_is_identified_by_its_text() {
         fluss::from_client(9999, b"new"),
         Status::new(Domain::FLUSS, 9999)
     );
+}
+
+#[test]
+fn only_the_message_shows_that_a_cluster_is_starting() {
+    let not_ready =
+        "java.lang.IllegalStateException: CoordinatorEventProcessor is not initialized yet.\n\tat";
+    in_doubt(fluss::from_client(-1, not_ready), Kind::UNAVAILABLE);
+    let too_few = "Replication factor: 3 larger than available tablet servers: 0.";
+    for (code, starting, permanent) in [
+        (-1, not_ready, "java.lang.IllegalStateException: a bug"),
+        (
+            4,
+            "Database fluss does not exist.",
+            "Database shop does not exist.",
+        ),
+        (7, "Table not found: a.b", "Table a.b does not exist."),
+        (17, too_few, "Replication factor must be larger than 0."),
+    ] {
+        let is_retried = |text| {
+            fluss::from_client(code, text)
+                .verdict()
+                .may_retry(Operation::IDEMPOTENT)
+        };
+        assert!(is_retried(starting) && !is_retried(permanent), "{starting}");
+    }
+}
+
+#[test]
+fn the_wire_decoder_reads_the_message_too() {
+    use derrno::wire::{Decoded, fluss::CodeField, fluss::frame, fluss::item};
+    let body = b"\x08\x04\x12\x1eDatabase fluss does not exist.";
+    let framed = [&b"\0\0\0\x27\x01\0\0\0\x05"[..], body].concat();
+    for decoded in [frame(&framed), item(body, CodeField::First)] {
+        let Decoded::Failed(failure) = decoded else {
+            panic!("{decoded:?}")
+        };
+        refused(failure.status, Kind::NOT_FOUND, Advice::BACKOFF);
+    }
 }
 
 /// The coordinator's ZooKeeper client resends a create, whatever the Fluss client does.

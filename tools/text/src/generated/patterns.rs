@@ -356,6 +356,8 @@ Group { domains: &[Domain::FLUSS, Domain::FLUSS_JAVA], inside: &[], layer: Layer
  messages: &[
   Messages { code: Status::new(Domain::FLUSS, 1), rules: &[&[(&[Mentions(&["authenticat"])], REJECT)], &[(&[], SURE)]], texts: &["Failed to initialize fluss client connection to"] },
   Messages { code: Status::new(Domain::FLUSS, 1), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["Failed to establish connection to server", "no available tablet server"] },
+  Messages { code: Status::new(Domain::FLUSS, -1).with_context_number(17), rules: &[&[(&[Mentions(&["fluss.exception.tablenotexistexception"])], SURE)]], texts: &["Failed to get tables"] },
+  Messages { code: Status::new(Domain::FLUSS, 7).with_context_number(16), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["Table not found: {table}"] },
   Messages { code: Status::new(Domain::FLUSS, 21), rules: &[SHARED_RULES_SURE], texts: &["Received unknown table or bucket error in fetch"] },
   Messages { code: Status::new(Domain::FLUSS, 44), rules: &[SHARED_RULES_SURE], texts: &["Leader not found for table bucket", "Leader not found after retry{n} times for table bucket"] },
   Messages { code: Status::new(Domain::FLUSS, 48), rules: &[SHARED_RULES_SURE], texts: &["Principal {name} have no authorization to operate"] },

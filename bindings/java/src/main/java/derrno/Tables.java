@@ -56,7 +56,7 @@ final class Tables {
         Table t = new Table(Domain.FLUSS, -2, 74, (n, context) ->
                 0x8000a801);
         t.row(-2, 0, 0x1a801, "CLIENT_ERROR", "the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying");
-        t.row(-2, 16, 0x51541c, "CLIENT_ERROR", "the writer is closed and did not accept the record; create a new writer");
+        t.row(-2, 16, 0x51541c, "CLIENT_ERROR", "the connection can no longer write and did not accept the record; open a new connection");
         t.row(-2, 17, 0x19221, "CLIENT_ERROR", "the write buffer stayed full, so the record was not accepted; reduce the write rate or increase the buffer size");
         t.row(-2, 18, 0x19602, "CLIENT_ERROR", "an argument was rejected before anything was sent; check the values passed to the client");
         t.row(-2, 19, 0x19602, "CLIENT_ERROR", "a row does not match the schema; compare the row with the table's columns and types");
@@ -70,16 +70,22 @@ final class Tables {
         t.row(-2, 27, 0x19602, "CLIENT_ERROR", "a row has the wrong number of fields; supply one field for each column");
         t.row(-2, 28, 0x19602, "CLIENT_ERROR", "a value does not match the type of its column; convert the value to the column's type");
         t.row(-2, 29, 0x19602, "CLIENT_ERROR", "a row has no value for a non-nullable column; supply a value for that column");
+        t.row(-2, 30, 0x5531a, "CLIENT_ERROR", "the bootstrap server did not know the coordinator yet, so the request was not sent; retry on a new connection");
+        t.row(-2, 31, 0x55317, "CLIENT_ERROR", "a bucket has no known leader, so its offsets cannot be listed; wait for the election, and retry");
         t.row(-1, 0, 0x3a825, "UNKNOWN_SERVER_ERROR", "the server failed without a specific error code; see the error message for details, and verify any write before retrying");
+        t.row(-1, 16, 0x3621a, "UNKNOWN_SERVER_ERROR", "the coordinator is not ready yet; wait for it, and verify any write before retrying");
+        t.row(-1, 17, 0x3660b, "UNKNOWN_SERVER_ERROR", "the table whose metadata was requested does not exist; create it or check the name");
         t.row(0, 0, 0x0, "NONE", "the request succeeded; no action is needed");
         t.row(1, 0, 0x32631b, "NETWORK_EXCEPTION", "the connection was lost before the response arrived; refresh metadata, and verify any write before retrying");
         t.row(1, 16, 0x2531a, "NETWORK_EXCEPTION", "the client could not connect, so the request was not sent; check that the server is running and that its address is correct");
         t.row(2, 0, 0x103a707, "UNSUPPORTED_VERSION", "the peer does not support this API or version; upgrade the client or the server, whichever is older");
         t.row(3, 0, 0x3a223, "CORRUPT_MESSAGE", "a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists");
         t.row(4, 0, 0x3560b, "DATABASE_NOT_EXIST", "the database does not exist; create it or check the name");
+        t.row(4, 16, 0x3520b, "DATABASE_NOT_EXIST", "the default database does not exist, as in a new cluster that is still starting; wait, and create it if the error persists");
         t.row(5, 0, 0x3960d, "DATABASE_NOT_EMPTY", "the database still contains tables; drop them first");
         t.row(6, 0, 0x3660c, "DATABASE_ALREADY_EXIST", "the database already exists, possibly created by this request; use the existing database or choose another name");
         t.row(7, 0, 0x103660b, "TABLE_NOT_EXIST", "the table does not exist; create it or check the name");
+        t.row(7, 16, 0x101630b, "TABLE_NOT_EXIST", "the client has no metadata for the table, as when it knows no tablet server; call `get_table` again, and if the error persists, check that the table exists and that you may access it");
         t.row(8, 0, 0x3560c, "TABLE_ALREADY_EXIST", "the table already exists; use the existing table or choose another name");
         t.row(9, 0, 0x103630b, "SCHEMA_NOT_EXIST", "the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying");
         t.row(10, 0, 0x4a322, "LOG_STORAGE_EXCEPTION", "the server's log store failed; refresh metadata, and verify any write before retrying");
@@ -92,6 +98,7 @@ final class Tables {
         t.row(15, 0, 0x39602, "INVALID_TABLE_EXCEPTION", "the table's name, descriptor or type is invalid for this call; check the table name and definition");
         t.row(16, 0, 0x39602, "INVALID_DATABASE_EXCEPTION", "the database name is invalid; choose another name");
         t.row(17, 0, 0x39602, "INVALID_REPLICATION_FACTOR", "the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers");
+        t.row(17, 16, 0x5521a, "INVALID_REPLICATION_FACTOR", "too few tablet servers are running for the replication factor; wait for them, and if the error persists, add servers or lower the factor");
         t.row(18, 0, 0x39602, "INVALID_REQUIRED_ACKS", "the `acks` value is invalid; set a supported value");
         t.row(19, 0, 0x35603, "LOG_OFFSET_OUT_OF_RANGE_EXCEPTION", "the offset is outside the retained log; choose a new start offset");
         t.row(20, 0, 0x39602, "NON_PRIMARY_KEY_TABLE_EXCEPTION", "a key-value call was made on a log table; use a table with a primary key");
@@ -1434,6 +1441,10 @@ final class Tables {
         Exceptions.rule("java.lang.IllegalStateException", FLUSS.find(-2, 16), 0x51541c, false, "Cannot perform write operation after writer has been closed. ", "");
         Exceptions.rule("java.lang.IllegalArgumentException", FLUSS.find(-2, 27), 0x19602, false, "The field count of the row does not match the table schema. ", "");
         Exceptions.rule("org.apache.fluss.*.FetchException", FLUSS.find(19, 0), 0x35603, false, "The fetching offset ", " is out of range: ", "");
+        Exceptions.rule("java.io.EOFException", FLUSS.find(-2, 17), 0x19221, false, "Failed to allocate new segment within the configured max blocking time ", "");
+        Exceptions.rule("org.apache.fluss.*.UnknownServerException", FLUSS.find(-1, 16), 0x3621a, false, "java.lang.IllegalStateException: CoordinatorEventProcessor is not initialized yet.", "");
+        Exceptions.rule("org.apache.fluss.*.DatabaseNotExistException", FLUSS.find(4, 16), 0x3520b, false, "Database fluss does not exist.");
+        Exceptions.rule("org.apache.fluss.*.InvalidReplicationFactorException", FLUSS.find(17, 16), 0x5521a, false, "Replication factor: ", " larger than available tablet servers: ", "");
         Exceptions.rule("org.apache.fluss.*.PartitionNotExistException", FLUSS.find(36, 16), 0x1660b, false, "Cannot ", " writes ", "");
         Exceptions.rule("org.apache.fluss.*.UnknownServerException", FLUSS.find(7, 0), 0x103660b, false, "org.apache.fluss.exception.FlussRuntimeException: Failed to get tables '", "Caused by: org.apache.fluss.exception.TableNotExistException: ", "");
         Exceptions.rule("org.apache.kafka.*.TimeoutException", KAFKA.find(-185, 0), 0x1521d, true, "Topic ", " not present in metadata after ", " ms.", "");
