@@ -1,6 +1,7 @@
 import derrno.*;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.fluss.client.admin.Admin;
 import org.apache.fluss.client.table.writer.UpsertWriter;
@@ -9,6 +10,9 @@ import org.apache.fluss.row.InternalRow;
 
 /** Exactly-once writes with the Fluss client. docs/JAVA.md explains them. */
 class FlussWrites {
+    /** Add these to the connection's settings, or a write waits forever for a full buffer. */
+    static final Map<String, String> SETTINGS = Map.of("client.writer.buffer.wait-timeout", "20s");
+
     static final Retry CREATE = Retry.of(Duration.ofSeconds(60), Operation.UNIQUE)
             .withDedupWindow(ChronoUnit.FOREVER.getDuration()); // a table's name does not expire
 

@@ -15,7 +15,7 @@ use derrno_clients::{
     CallError, Error, JetStream, KeyValue, Operation, Resume, Retry, RetryError, RetryExt,
     ZooKeeper,
 };
-use fluss::{client::FlussConnection, config::Config, metadata::TablePath, row::GenericRow};
+use fluss::{client::FlussConnection, metadata::TablePath, row::GenericRow};
 use tokio::time::timeout;
 use zookeeper_client::{Acls, CreateMode, LockPrefix, MultiWriteResult};
 
@@ -93,10 +93,7 @@ async fn open(system: &str, address: &str, name: &str, limit: Duration) -> Resul
             Client::ZooKeeper(zk, None)
         }
         "fluss" => {
-            let config = Config {
-                bootstrap_servers: address.into(),
-                ..Config::default()
-            };
+            let config = recipes::fluss::config(address);
             Client::Fluss(Box::leak(FlussConnection::new(config).await?.into()), limit)
         }
         _ => panic!("unknown system {system}"),
@@ -241,7 +238,7 @@ async fn append(
     limit: Duration,
 ) -> Result<(), Error> {
     let table = connection.get_table(path).await;
-    let table = table.map_err(|error| recipes::fluss::advise(error).with_facts(Facts::NOT_SENT))?;
+    let table = table.map_err(|error| Error::from(error).with_facts(Facts::NOT_SENT))?;
     let written = table.new_append()?.create_writer()?.append(row)?;
     Ok(timeout(limit, written).await??)
 }

@@ -118,9 +118,13 @@ class System:
 
         concurrently(run, others)
         setting = client.requires
-        if setting and (
-            (setting.write, setting.fault) in cells
-            or self.options.write == self.options.fault == "all"
+        if (
+            setting
+            and setting.fault
+            and (
+                (setting.write, setting.fault) in cells
+                or self.options.write == self.options.fault == "all"
+            )
         ):
             program = Program(self.commands[client], client.environment | {"MATRIX_DEFAULTS": "1"})
             self.run_cell(client, setting.write, setting.fault, [program], defaults=True)

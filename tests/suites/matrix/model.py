@@ -28,11 +28,11 @@ OPTIONAL = {
 
 @dataclasses.dataclass
 class Setting:
-    """A setting that safety requires, and a cell that is always unsafe without it."""
+    """A required setting. If safety requires it, name a cell that is always unsafe without it."""
 
     text: str  # Markdown
-    write: str
-    fault: str
+    write: str = ""
+    fault: str = ""
 
 
 @dataclasses.dataclass(eq=False)

@@ -2,13 +2,21 @@
 
 use std::time::Duration;
 
-use derrno::codes::fluss::TABLE_NOT_EXIST;
-use derrno::{Advice, ToStatus, retry::Failure};
 use derrno_clients::{Error, Operation, Retry, RetryError, RetryExt};
-use fluss::{client::FlussConnection, metadata::TablePath, row::GenericRow};
+use fluss::{client::FlussConnection, config::Config, metadata::TablePath, row::GenericRow};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(5); // fluss-rs itself waits forever
+const BUFFER_TIMEOUT_MS: u64 = 100; // a full buffer blocks the thread, which no timer interrupts
+
+/// Returns the settings that [`write`] requires of its connection.
+pub fn config(bootstrap_servers: &str) -> Config {
+    Config {
+        bootstrap_servers: bootstrap_servers.into(),
+        writer_buffer_wait_timeout_ms: BUFFER_TIMEOUT_MS,
+        ..Config::default()
+    }
+}
 
 /// Writes a row to a table whose merge engine is `first_row` or `versioned`.
 pub async fn write(
@@ -23,14 +31,5 @@ pub async fn write(
     };
     let retry = Retry::new(TIMEOUT, Operation::IDEMPOTENT).attempt_timeout(ATTEMPT_TIMEOUT);
     let retry = if is_resumed { retry.resumed() } else { retry };
-    retry.call(|_| async { send().await.map_err(advise) }).await
-}
-
-/// Retries a table that the client has forgotten, which it reports as missing.
-pub fn advise(error: fluss::error::Error) -> Error {
-    let error = Error::from(error);
-    match error.code() {
-        TABLE_NOT_EXIST => Error::new(Failure::new(&error).with_advice(Advice::REFRESH), error),
-        _ => error,
-    }
+    retry.call(|_| send()).await
 }

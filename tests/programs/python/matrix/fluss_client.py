@@ -15,7 +15,10 @@ class Fluss:
     kept = []
 
     async def open(self, address, name, seconds):
-        config, self.seconds = fluss.Config({"bootstrap.servers": address}), seconds
+        config, self.seconds = (
+            fluss.Config(fluss_tables.SETTINGS | {"bootstrap.servers": address}),
+            seconds,
+        )
         self.connection = await fluss.FlussConnection.create(config)
         self.kept.append(self.connection)
 
@@ -23,7 +26,7 @@ class Fluss:
         pass
 
     async def plain(self, key):
-        get_table = derrno.retry(30, "read", classify_with=fluss_tables.classify)(self.get_table)
+        get_table = derrno.retry(30, "read")(self.get_table)
         writer = (await get_table()).new_append().create_writer()
         async for attempt in derrno.retry(30, "single_write"):
             with attempt:

@@ -42,6 +42,7 @@ CLIENTS = [
     client(
         *("fluss-client", "fluss", "fluss-client", "fluss-client", "FlussDriver"),
         writes={"recipe": RECIPE},
+        requires=Setting("`client.writer.buffer.wait-timeout`"),
         has_timeout=False,
     ),
     client("kafka-clients", "kafka", "kafka_2.13", "kafka", "KafkaDriver", {"recipe": RECIPE}),

@@ -3,7 +3,7 @@
 import importlib.metadata
 import sys
 
-from model import LOCKED, PLAIN, RECIPE, Client
+from model import LOCKED, PLAIN, RECIPE, Client, Setting
 
 
 def client(package, system, program, **fields):
@@ -41,6 +41,7 @@ CLIENTS = [
         "fluss_client",
         writes={"plain": PLAIN, "recipe": RECIPE},
         hides_unsent=("down", "idle_close"),
+        requires=Setting("`writer.buffer.wait-timeout-ms`"),
         has_timeout=False,
     ),
     client("fauna", "fauna", "fauna_client", writes={"plain": PLAIN, "recipe": RECIPE}),

@@ -4,7 +4,7 @@ import os
 import re
 import subprocess
 
-from model import LOCKED, PLAIN, RECIPE, Client
+from model import LOCKED, PLAIN, RECIPE, Client, Setting
 from process import ROOT, SERVERS
 
 CRATE, TARGET = ROOT / "bindings/rust", SERVERS.parent / "clients"
@@ -41,6 +41,7 @@ CLIENTS = [
         "fluss-rs",
         "fluss",
         {RECIPE: RECIPE},
+        requires=Setting("`writer_buffer_wait_timeout_ms`"),
         has_timeout=False,
         hides_unsent=("down", "idle_close"),
     ),
