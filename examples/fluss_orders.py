@@ -11,20 +11,23 @@ import sys
 import derrno
 import fluss
 import pyarrow
-from recipes.fluss_tables import APPEND, write
+from recipes.fluss_tables import APPEND, SETTINGS, write
 
 ORDERS = fluss.TablePath("fluss", "orders")
 
 
 @derrno.retry(120, "idempotent")
 async def connect_and_create_table(bootstrap):
-    connection = await fluss.FlussConnection.create(fluss.Config({"bootstrap.servers": bootstrap}))
+    config = fluss.Config(SETTINGS | {"bootstrap.servers": bootstrap})
+    connection = await fluss.FlussConnection.create(config)
     columns = pyarrow.schema([("id", pyarrow.int64()), ("item", pyarrow.string())])
     descriptor = fluss.TableDescriptor(
         fluss.Schema(columns, primary_keys=["id"]),
         properties=APPEND | {"table.replication.factor": "3"},
     )
-    await connection.get_admin().create_table(ORDERS, descriptor, ignore_if_exists=True)
+    admin = connection.get_admin()
+    if not await admin.table_exists(ORDERS):  # `create_table` needs all three servers regardless
+        await admin.create_table(ORDERS, descriptor, ignore_if_exists=True)
     return connection
 
 

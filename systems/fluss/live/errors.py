@@ -33,6 +33,7 @@ SCENARIOS = [
     failures.demoted_leader,
     failures.killed_leader,
     failures.example,
+    failures.full_buffer,
     raw.lake,
     refusals.corrupt_log,
     refusals.broken_servers,

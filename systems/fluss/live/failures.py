@@ -7,6 +7,7 @@ from subprocess import PIPE
 import raw
 import scenario
 from clients import as_reported, sent_once, sent_once_to_leader
+from cluster import HERE
 from process import ROOT, TIMEOUT, child, frozen, until
 
 ONCE = {"retries": 0, "idempotent": False}
@@ -130,12 +131,8 @@ def example(stage):
     """
     table, orders = "fluss.orders", range(1, 7)
     stage.fluss.prepare_table(table)
-    program = child(
-        [sys.executable, ROOT / "examples/fluss_orders.py", stage.fluss.bootstrap],
-        stdin=PIPE,
-        stdout=PIPE,
-        text=True,
-    )
+    command = [sys.executable, ROOT / "examples/fluss_orders.py", stage.fluss.bootstrap]
+    program = child(command, stdin=PIPE, stdout=PIPE, text=True)
     print(*orders[:2], sep="\n", file=program.stdin, flush=True)
     assert "order 2: stored\n" in program.stdout
     leader, successor, straggler = stage.fluss.replicas(table)
@@ -152,4 +149,13 @@ def example(stage):
     assert program.wait(TIMEOUT) in (0, -signal.SIGABRT) and "order 6: stored" in output, output
     changes = stage.python.do("main", "scan", table, 0, orders[-1], "id")
     assert changes == list(orders), changes
+    output, _ = child(command, stdin=PIPE, stdout=PIPE, text=True).communicate("7", TIMEOUT)
+    assert "order 7: stored" in output, "the example cannot start while a server is down"
     leader.restart()
+
+
+def full_buffer(stage):
+    table, options = "fluss.buffered", {"partition_keys": ["t"]}
+    stage.register(table, 1, "table.merge-engine", "first_row", ["v", "t"], options)
+    program = child([sys.executable, HERE / "full_buffer.py", stage.fluss.bootstrap, table])
+    assert program.wait(TIMEOUT) == 0, "no write found the buffer full"
