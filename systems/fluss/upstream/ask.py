@@ -1,5 +1,6 @@
 """Prints upstream's error codes and messages. See tests/suites/upstream/upstream.py."""
 
+import pathlib
 import re
 import tomllib
 import zipfile
@@ -31,12 +32,14 @@ def source(directory):
 
 def check_patterns():
     """Checks that the literal parts of each message in patterns.toml occur in a class file of the
-    client or the server.
+    client or the server, or in pyfluss.
     """
-    classes = b""
+    from fluss import _fluss
+
+    code = pathlib.Path(_fluss.__file__).read_bytes()
     for name in "fluss-client", "fluss-server":
         with zipfile.ZipFile(next(jvm.jars(name).glob(f"{name}-*.jar"))) as jar:
-            classes += b"".join(
+            code += b"".join(
                 jar.read(file)
                 for file in jar.namelist()
                 if re.match(r"org/apache/fluss/(?!shaded/).*\.class$", file)
@@ -46,7 +49,7 @@ def check_patterns():
     absent = {
         pattern
         for pattern in patterns
-        if any(part.strip().encode() not in classes for part in re.split(r"\{\w*\}", pattern))
+        if any(part.strip().encode() not in code for part in re.split(r"\{\w*\}", pattern))
     }
     assert not absent, absent
 

@@ -39,7 +39,7 @@ fn matches_upstream() {
 }
 
 #[test]
-fn the_java_texts_of_the_log_patterns_are_in_the_jars() {
+fn upstream_contains_the_texts_of_the_log_patterns() {
     run(&mut ask("fluss", "check_patterns"));
 }
 
