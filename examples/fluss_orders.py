@@ -26,7 +26,8 @@ async def connect_and_create_table(bootstrap):
         properties=APPEND | {"table.replication.factor": "3"},
     )
     admin = connection.get_admin()
-    if not await admin.table_exists(ORDERS):  # `create_table` needs all three servers regardless
+    # `create_table` needs all three servers, even if the table exists.
+    if not await admin.table_exists(ORDERS):
         await admin.create_table(ORDERS, descriptor, ignore_if_exists=True)
     return connection
 

@@ -278,7 +278,7 @@ func (z ZooKeeper) explained(err error) error {
 		return call.Invalid(false, derrno.KindInvalidArgument,
 			"the directory for receipts, %s, is missing; create its parent first", z.Receipts)
 	} else if errors.Is(err, context.Canceled) || derrno.MayRetry(err, derrno.OpRead, 0) {
-		return err // an outage is about neither
+		return err // an outage is unrelated to the directory
 	}
 	return fmt.Errorf("cannot create a receipt in %s: %w", z.Receipts, err)
 }

@@ -457,7 +457,7 @@ class _Run:
     inner_doubt = False  # a nested loop ended in doubt, which the engine ignores for a read
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
     stop: Stop | None = None
-    cancellations = 0  # those to ignore; the request may be the cleanup of a cancelled task
+    cancellations = 0  # the number to ignore; the request may be the cleanup of a cancelled task
     is_task_cancelled = False
 
     def __init__(
