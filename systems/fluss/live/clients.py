@@ -22,7 +22,10 @@ import jvm
 import pyarrow
 import scenario
 from cluster import HERE, JAVA_OPTIONS
-from process import TIMEOUT, NotYet, child, until
+from process import ROOT, TIMEOUT, NotYet, child, until
+
+sys.path.append(str(ROOT / "examples"))
+from recipes.fluss_tables import SETTINGS
 
 Result = collections.namedtuple("Result", "code text")  # the code is None on success
 STALL_TIMEOUT = 15  # seconds
@@ -150,8 +153,9 @@ class Connection:
     kept = []
 
     async def connect(self, bootstrap, retries=None, idempotent="true", acks="all", password=""):
-        """Without `retries`, the writer has its default settings."""
-        config = fluss.Config({"bootstrap.servers": bootstrap})
+        """Without `retries`, the writer has the settings of the recipe."""
+        settings = SETTINGS if retries is None else {}
+        config = fluss.Config(settings | {"bootstrap.servers": bootstrap})
         if retries is not None:
             config.writer_retries, config.writer_enable_idempotence = retries, idempotent == "true"
             config.writer_acks, config.writer_batch_timeout_ms = acks, 10
