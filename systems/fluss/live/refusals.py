@@ -230,14 +230,16 @@ def broken_servers(stage):
     until(f"{table} has no leader", lambda: stage.fluss.bucket(table)["leader"] == -1)
 
     def sees_no_leader():
-        stage.java.connect("main", stage.fluss.bootstrap)
-        return "Leader" in stage.java.call("main", "offset_at", table, 0).text
+        for client in stage.clients:
+            client.connect("main", stage.fluss.bootstrap)
+        results = (client.call("main", "offset_at", table, 0) for client in stage.clients)
+        return all(
+            result.code is not None and result.code.kind == "no_leader" for result in results
+        )
 
     until("the tablet servers know that the leader is gone", sees_no_leader)
     stage.fails("read a bucket that has no leader", "offset_at", table, 0, by=[stage.java])
     native = [stage.python, stage.rust]
-    for client in native:
-        client.connect("main", stage.fluss.bootstrap)
     stage.fails("read a bucket that has no leader", "offset_at", table, 0, by=native)
 
     # A coordinator listens, but is not ready, while its predecessor is still registered.
