@@ -10,7 +10,7 @@ import org.apache.fluss.row.InternalRow;
 
 /** Exactly-once writes with the Fluss client. docs/JAVA.md explains them. */
 class FlussWrites {
-    /** Add these to the connection's settings, or a write blocks while the buffer is full. */
+    /** Add these to the connection's settings, or a full buffer blocks a write indefinitely. */
     static final Map<String, String> SETTINGS = Map.of("client.writer.buffer.wait-timeout", "20s");
 
     static final Retry CREATE = Retry.of(Duration.ofSeconds(60), Operation.UNIQUE)
