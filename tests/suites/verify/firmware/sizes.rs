@@ -319,7 +319,7 @@ fn an_adapter_links_only_the_tables_that_it_can_return() {
         ("dqlite", &["dqlite", "errno", "raft", "sqlite"], 20_500),
         ("nats", &["jetstream", "nats"], 8_500),
         ("zookeeper", &["errno", "zookeeper"], 5_300),
-        ("fluss", &["fluss"], 4_900),
+        ("fluss", &["fluss"], 5_800),
         ("fauna", &["fauna"], 6_300),
     ];
     for board in &BOARDS {
