@@ -93,9 +93,19 @@ pub(crate) fn fluss(error_code: i32, message: &str) -> bool {
                 || message
                     .starts_with("Fluss hitting unexpected error Coordinator server not found")
                 || message.starts_with("Fluss hitting unexpected error No leader found for table")
+                || message.starts_with("Fluss hitting illegal argument error Unable to initialize ")
+                    && message.contains("failed to lookup address")
         }
-        -1 => message.starts_with("java.lang.IllegalStateException: CoordinatorEventProcessor "),
-        4 => message == "Database fluss does not exist.",
+        -1 => {
+            message.starts_with("java.lang.IllegalStateException: CoordinatorEventProcessor ")
+                || message.starts_with(
+                    "org.apache.fluss.exception.FlussRuntimeException: Fail to register ",
+                )
+        }
+        4 => matches!(
+            message,
+            "Database fluss does not exist." | "Database 'fluss' does not exist."
+        ),
         7 => message.starts_with("Table not found: "),
         17 => message.starts_with("Replication factor: "),
         _ => false,

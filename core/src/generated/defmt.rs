@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 372, 444, 571, 596, 638, 894, 947, 1000, 1039, 1114, 1135, 1235, 1284, 1318, 1343, 1449, 1759, 1780, 1800, 1881, 1917, 2125, 2420, 2420, 2420, 2420, 2738, 2843, 2909, 2952, 2974, 3000, 3229, 3305, 3410, 3442, 3506, 3515, 3589, 3589, 3589, 3823, 3838, 3838, 3855];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 374, 446, 573, 598, 640, 896, 949, 1002, 1041, 1116, 1137, 1237, 1286, 1320, 1345, 1451, 1761, 1782, 1802, 1883, 1919, 2127, 2422, 2422, 2422, 2422, 2740, 2845, 2911, 2954, 2976, 3002, 3231, 3307, 3412, 3444, 3508, 3517, 3591, 3591, 3591, 3825, 3840, 3840, 3857];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -296,6 +296,8 @@ fluss:-2 CLIENT_ERROR|\
 fluss:-2 CLIENT_ERROR|\
 fluss:-2 CLIENT_ERROR|\
 fluss:-2 CLIENT_ERROR|\
+fluss:-2 CLIENT_ERROR|\
+fluss:-1 UNKNOWN_SERVER_ERROR|\
 fluss:-1 UNKNOWN_SERVER_ERROR|\
 fluss:-1 UNKNOWN_SERVER_ERROR|\
 fluss:-1 UNKNOWN_SERVER_ERROR|\

@@ -206,9 +206,9 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 77] = [
-    0, 17, 20, 21, 23, 24, 25, 27, 28, 29, 31, 32, 33, 34, 35, 38, 39, 40, 41, 42, 44, 45, 46, 47, 50, 51, 52, 53, 54,
-    57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85,
-    86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105,
+    0, 18, 22, 23, 25, 26, 27, 29, 30, 31, 33, 34, 35, 36, 37, 40, 41, 42, 43, 44, 46, 47, 48, 49, 52, 53, 54, 55, 56,
+    59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87,
+    88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -218,54 +218,59 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 29] = [
-    Variant::new(-2, 22, 0x19707), Variant::new(26, 2, 0x104a322), Variant::new(-2, 16, 0x51541c),
-    Variant::new(-2, 19, 0x19602), Variant::new(-2, 26, 0x19602), Variant::new(36, 16, 0x1660b),
-    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 23, 0x15315), Variant::new(-2, 29, 0x19602),
-    Variant::new(-2, 17, 0x19221), Variant::new(-2, 24, 0x32631b), Variant::new(7, 16, 0x101630b),
-    Variant::new(-2, 18, 0x19602), Variant::new(-2, 21, 0x19707), Variant::new(-2, 27, 0x19602),
-    Variant::new(-2, 30, 0x5531a), Variant::new(4, 16, 0x3520b), Variant::new(-2, 25, 0x35603),
-    Variant::new(-2, 31, 0x55317), Variant::new(-1, 17, 0x3660b), Variant::new(17, 16, 0x5521a),
-    Variant::new(-2, 28, 0x19602), Variant::new(12, 2, 0x1056316), Variant::new(1, 16, 0x2531a),
-    Variant::new(21, 1, 0x3630b), Variant::new(26, 1, 0x4a322), Variant::new(-1, 16, 0x3621a),
-    Variant::new(12, 1, 0x5a318), Variant::new(21, 2, 0x103630b),
+static VARIANT_SLOTS: [Variant; 31] = [
+    Variant::new(-2, 26, 0x19602), Variant::new(36, 16, 0x1660b), Variant::new(-2, 20, 0x1181e),
+    Variant::new(-2, 23, 0x15315), Variant::new(-2, 32, 0x2521a), Variant::new(-2, 17, 0x19221),
+    Variant::new(1, 16, 0x2531a), Variant::new(-2, 29, 0x19602), Variant::new(26, 1, 0x4a322),
+    Variant::new(-1, 16, 0x3621a), Variant::new(26, 2, 0x104a322), Variant::new(7, 16, 0x101630b),
+    Variant::new(-2, 22, 0x19707), Variant::new(-2, 25, 0x35603), Variant::new(-2, 16, 0x51541c),
+    Variant::new(-2, 19, 0x19602), Variant::new(-2, 28, 0x19602), Variant::new(-2, 31, 0x55317),
+    Variant::new(-1, 17, 0x3660b), Variant::new(-1, 18, 0x36210), Variant::new(17, 16, 0x5521a),
+    Variant::new(4, 16, 0x3520b), Variant::new(-2, 24, 0x32631b), Variant::new(21, 1, 0x3630b),
+    Variant::new(-2, 18, 0x19602), Variant::new(-2, 21, 0x19707), Variant::new(-2, 30, 0x5531a),
+    Variant::new(12, 2, 0x1056316), Variant::new(12, 1, 0x5a318), Variant::new(-2, 27, 0x19602),
+    Variant::new(21, 2, 0x103630b),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    0, 0, 1, 0, 0, 7, 0, 0, 0, 9, 19, 0, 0, 11, 19, 12, 0, 0, 14, 0, 0, 5, 2, 0, 0, 0, 15, 0, 0, 21, 0, 27,
+    0, 0, 10, 0, 0, 2, 65532, 0, 0, 9, 18, 0, 0, 0, 19, 11, 0, 0, 65533, 0, 0, 4, 65534, 0, 0, 0, 65534, 0, 0, 22, 0,
+    29,
 ];
-static VARIANT_ROWS: [u16; 29] = [
-    7, 56, 1, 4, 11, 67, 5, 8, 14, 2, 9, 30, 3, 6, 12, 15, 26, 10, 16, 19, 43, 13, 37, 22, 48, 55, 18, 36, 49,
+static VARIANT_ROWS: [u16; 31] = [
+    11, 69, 5, 8, 17, 2, 24, 14, 57, 19, 58, 32, 7, 10, 1, 4, 13, 16, 20, 21, 45, 28, 9, 50, 3, 6, 15, 39, 38, 12, 51,
 ];
 pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 28] = [
-    Edge::new(39, 1, 2, 0, 255), Edge::new(32, 7, 8, 5, 255), Edge::new(103, 1, 6, 4, 255),
-    Edge::new(116, 13, 16, 12, 255), Edge::new(99, 13, 14, 10, 255), Edge::new(101, 7, 9, 6, 255),
-    Edge::new(106, 20, 21, 16, 255), Edge::new(-1, 0, 20, 65535, 0), Edge::new(110, 1, 17, 13, 255),
-    Edge::new(17, 0, 26, 21, 255), Edge::new(100, 1, 4, 2, 255), Edge::new(-2, 0, 1, 65535, 6),
-    Edge::new(111, 20, 22, 17, 255), Edge::new(114, 7, 13, 65535, 31), Edge::new(7, 0, 25, 20, 255),
-    Edge::new(98, 1, 3, 1, 255), Edge::new(112, 7, 12, 9, 255), Edge::new(110, 13, 15, 11, 255),
-    Edge::new(111, 7, 11, 8, 255), Edge::new(4, 0, 24, 19, 255), Edge::new(104, 1, 7, 65535, 26),
-    Edge::new(119, 1, 19, 15, 255), Edge::new(111, 1, 18, 14, 255), Edge::new(109, 7, 10, 7, 255),
-    Edge::new(1, 0, 23, 18, 255), Edge::new(101, 1, 5, 3, 255), Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 32] = [
+    Edge::new(39, 1, 2, 0, 255), Edge::new(32, 7, 8, 5, 255), Edge::new(111, 7, 12, 9, 255),
+    Edge::new(110, 1, 18, 14, 255), Edge::new(116, 14, 17, 13, 255), Edge::new(111, 1, 19, 15, 255),
+    Edge::new(112, 7, 13, 10, 255), Edge::new(32, 21, 22, 17, 255), Edge::new(101, 7, 9, 6, 255),
+    Edge::new(117, 10, 11, 8, 255), Edge::new(115, 21, 24, 19, 255), Edge::new(104, 1, 7, 65535, 26),
+    Edge::new(98, 1, 3, 1, 255), Edge::new(17, 0, 30, 24, 255), Edge::new(100, 1, 4, 2, 255),
+    Edge::new(101, 1, 5, 3, 255), Edge::new(-1, 0, 21, 65535, 54), Edge::new(101, 21, 23, 18, 255),
+    Edge::new(1, 0, 25, 20, 255), Edge::new(110, 14, 16, 12, 255), Edge::new(99, 14, 15, 11, 255),
+    Edge::new(7, 0, 29, 23, 255), Edge::new(39, 26, 27, 21, 255), Edge::new(119, 1, 20, 16, 255),
+    Edge::new(102, 26, 28, 22, 255), Edge::new(4, 0, 26, 65535, 9), Edge::new(103, 1, 6, 4, 255),
+    Edge::new(114, 7, 14, 65535, 31), Edge::new(-2, 0, 1, 65535, 6), Edge::new(109, 7, 10, 7, 37), Edge::EMPTY,
+    Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 32] = [
-    9, 8, 65535, 11, 0, 0, 0, 0, 4, 0, 7, 0, 0, 8, 12, 8, 8, 65529, 15, 22, 65529, 0, 23, 65531, 0, 0, 65530, 22, 21,
-    1, 0, 0,
+    65529, 0, 65532, 0, 0, 65523, 65532, 0, 65531, 8, 0, 0, 65534, 0, 65529, 0, 0, 0, 0, 21, 21, 0, 0, 65533, 10, 22,
+    22, 65528, 20, 65532, 0, 11,
 ];
-static WORDED_ROWS: [Rule; 22] = [
+static WORDED_ROWS: [Rule; 25] = [
     Rule::new(-2, 28, 0, 3, 65535), Rule::new(-2, 17, 13, 2, 65535), Rule::new(-2, 23, 40, 2, 65535),
     Rule::new(-2, 27, 64, 3, 65535), Rule::new(-2, 29, 91, 2, 65535), Rule::new(-2, 20, 132, 2, 65535),
-    Rule::new(-2, 19, 162, 2, 65535), Rule::new(-2, 18, 197, 2, 65535), Rule::new(-2, 21, 237, 2, 65535),
-    Rule::new(-2, 24, 282, 2, 65535), Rule::new(-2, 30, 319, 2, 65535), Rule::new(-2, 31, 400, 2, 65535),
-    Rule::new(-2, 25, 467, 3, 65535), Rule::new(-2, 26, 539, 3, 65535), Rule::new(-2, 22, 570, 2, 65535),
-    Rule::new(-2, 16, 598, 2, 65535), Rule::new(-1, 16, 622, 2, 65535), Rule::new(-1, 17, 706, 3, 65535),
-    Rule::new(1, 16, 843, 2, 65535), Rule::new(4, 16, 915, 1, 65535), Rule::new(7, 16, 946, 2, 65535),
-    Rule::new(17, 16, 965, 3, 65535),
+    Rule::new(-2, 19, 162, 2, 65535), Rule::new(-2, 18, 197, 2, 65535), Rule::new(-2, 32, 237, 3, 7),
+    Rule::new(-2, 21, 346, 2, 65535), Rule::new(-2, 24, 391, 2, 65535), Rule::new(-2, 30, 428, 2, 65535),
+    Rule::new(-2, 31, 509, 2, 65535), Rule::new(-2, 25, 576, 3, 65535), Rule::new(-2, 26, 648, 3, 65535),
+    Rule::new(-2, 22, 679, 2, 65535), Rule::new(-2, 16, 707, 2, 65535), Rule::new(-1, 18, 731, 2, 65535),
+    Rule::new(-1, 17, 807, 3, 65535), Rule::new(-1, 16, 944, 2, 65535), Rule::new(1, 16, 1028, 2, 65535),
+    Rule::new(4, 16, 1100, 1, 65535), Rule::new(4, 16, 1133, 1, 65535), Rule::new(7, 16, 1164, 2, 65535),
+    Rule::new(17, 16, 1183, 3, 65535),
 ];
-static WORDINGS: [u8; 1027] = *b"\
+static WORDINGS: [u8; 1245] = *b"\
 \x07Field \'\x03\': \x00\
 \x18Fluss buffer exhausted: \x01.\
 \x15Invalid server type: \x01.\
@@ -274,6 +279,7 @@ static WORDINGS: [u8; 1027] = *b"\
 \x1bFluss hitting wakeup error \x01.\
 \x20Fluss hitting row convert error \x01.\
 \x25Fluss hitting illegal argument error \x01.\
+\x42Fluss hitting illegal argument error Unable to initialize cluster \x28: failed to lookup address information: \x00\
 \x2aFluss hitting unsupported operation error \x01.\
 \x23Fluss hitting unexpected rpc error \x00\
 \x4fFluss hitting unexpected error Coordinator server not found in cluster metadata\x00\
@@ -282,19 +288,21 @@ static WORDINGS: [u8; 1027] = *b"\
 \x0fUnknown field \'\x0d\'. Expected: \x00\
 \x19Unsupported API version: \x01.\
 \x15Fluss writer closed: \x01.\
-\x52java.lang.IllegalStateException: CoordinatorEventProcessor is not initialized yet.\x00\
+\x4aorg.apache.fluss.exception.FlussRuntimeException: Fail to register schema \x00\
 \x48org.apache.fluss.exception.FlussRuntimeException: Failed to get tables \'\x3eCaused by: org.apache.fluss.exception.TableNotExistException: \x00\
+\x52java.lang.IllegalStateException: CoordinatorEventProcessor is not initialized yet.\x00\
 \x45Fluss hitting unexpected rpc error connection error: ConnectionError(\x01)\
+\x20Database \'fluss\' does not exist.\
 \x1eDatabase fluss does not exist.\
 \x11Table not found: \x00\
 \x14Replication factor: \x27 larger than available tablet servers: \x00\
 ";
 pub(crate) const RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x2e2b795f2d10fd85, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 106] = [
+static META: [Meta; 108] = [
     Meta::new(-2, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(-2, 0x51541c, 16, 0, 65535, 107, 0),
     Meta::new(-2, 0x19221, 17, 0, 65535, 12, 0),
@@ -312,9 +320,11 @@ static META: [Meta; 106] = [
     Meta::new(-2, 0x19602, 29, 0, 65535, 22, 0),
     Meta::new(-2, 0x5531a, 30, 0, 65535, 111, 0),
     Meta::new(-2, 0x55317, 31, 0, 65535, 11, 0),
+    Meta::new(-2, 0x2521a, 32, 0, 65535, 111, 0),
     Meta::new(-1, 0x3a825, 0, 0, 30, 131, 0),
     Meta::new(-1, 0x3621a, 16, 0, 30, 111, 0),
     Meta::new(-1, 0x3660b, 17, 0, 30, 2, 0),
+    Meta::new(-1, 0x36210, 18, 0, 30, 16, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x32631b, 0, 0, 31, 104, 0),
     Meta::new(1, 0x2531a, 16, 0, 65535, 111, 0),
@@ -402,7 +412,7 @@ static META: [Meta; 106] = [
     Meta::new(73, 0x103621f, 0, 0, 103, 11, 0),
     Meta::new(74, 0x536415, 0, 0, 104, 116, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 106] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 108] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 CLIENT_ERROR\0\
@@ -422,6 +432,8 @@ CLIENT_ERROR\0\
 CLIENT_ERROR\0\
 CLIENT_ERROR\0\
 CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+UNKNOWN_SERVER_ERROR\0\
 UNKNOWN_SERVER_ERROR\0\
 UNKNOWN_SERVER_ERROR\0\
 UNKNOWN_SERVER_ERROR\0\
@@ -512,13 +524,13 @@ STORAGE_BACKPRESSURE_EXCEPTION\0\
 HISTORICAL_PARTITION_THROTTLED\0\
 INVALID_BUCKET_ROUTING\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 107] = [
-    0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 156, 169, 182, 195, 208, 221, 242, 263, 284, 289, 307, 325,
-    345, 361, 380, 399, 418, 441, 457, 473, 493, 510, 532, 553, 576, 599, 622, 649, 674, 698, 725, 752, 779, 801, 835,
-    867, 901, 935, 969, 1002, 1032, 1062, 1079, 1097, 1115, 1133, 1167, 1210, 1240, 1265, 1297, 1326, 1354, 1380,
-    1402, 1423, 1444, 1476, 1504, 1529, 1567, 1589, 1614, 1647, 1678, 1706, 1729, 1757, 1781, 1806, 1837, 1870, 1905,
-    1929, 1954, 1983, 2013, 2041, 2068, 2102, 2132, 2160, 2195, 2225, 2242, 2275, 2291, 2310, 2331, 2349, 2367, 2407,
-    2438, 2469, 2492,
+static NAMES_AT: [u32; 109] = [
+    0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 156, 169, 182, 195, 208, 221, 234, 255, 276, 297, 318, 323,
+    341, 359, 379, 395, 414, 433, 452, 475, 491, 507, 527, 544, 566, 587, 610, 633, 656, 683, 708, 732, 759, 786, 813,
+    835, 869, 901, 935, 969, 1003, 1036, 1066, 1096, 1113, 1131, 1149, 1167, 1201, 1244, 1274, 1299, 1331, 1360, 1388,
+    1414, 1436, 1457, 1478, 1510, 1538, 1563, 1601, 1623, 1648, 1681, 1712, 1740, 1763, 1791, 1815, 1840, 1871, 1904,
+    1939, 1963, 1988, 2017, 2047, 2075, 2102, 2136, 2166, 2194, 2229, 2259, 2276, 2309, 2325, 2344, 2365, 2383, 2401,
+    2441, 2472, 2503, 2526,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
@@ -545,9 +557,11 @@ Field '{name}': {message}\0\
 Missing value for non-nullable field '{name}'\0\
 Fluss hitting unexpected error Coordinator server not found in cluster metadata{more}\0\
 Fluss hitting unexpected error No leader found for table bucket: {bucket}\0\
+Fluss hitting illegal argument error Unable to initialize cluster {servers}: failed to lookup address information: {reason}\0\
 \0\
 CoordinatorEventProcessor is not initialized yet\0\
 \0\
+Fail to register schema when creating table {table}\0\
 \0\
 \0\
 \0\
@@ -635,12 +649,13 @@ Cannot safely reroute writes from missing partition {partition}\0\
 \0\
 \0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 107] = [
-    0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 450, 492, 534, 560, 606, 692, 766, 767, 816, 817, 818, 819, 820,
-    821, 822, 823, 854, 855, 856, 857, 858, 859, 860, 861, 862, 863, 864, 865, 866, 867, 868, 869, 870, 945, 946, 947,
-    948, 949, 950, 951, 952, 953, 954, 955, 956, 957, 958, 959, 960, 961, 962, 963, 964, 965, 966, 967, 968, 1032,
-    1033, 1034, 1035, 1036, 1037, 1038, 1039, 1040, 1041, 1042, 1043, 1044, 1045, 1046, 1047, 1048, 1049, 1050, 1051,
-    1052, 1053, 1054, 1055, 1056, 1057, 1058, 1059, 1060, 1061, 1062, 1063, 1064, 1065, 1066, 1067, 1068, 1069, 1070,
+static TEXTS_AT: [u32; 109] = [
+    0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 450, 492, 534, 560, 606, 692, 766, 890, 891, 940, 941, 993, 994,
+    995, 996, 997, 998, 999, 1030, 1031, 1032, 1033, 1034, 1035, 1036, 1037, 1038, 1039, 1040, 1041, 1042, 1043, 1044,
+    1045, 1046, 1121, 1122, 1123, 1124, 1125, 1126, 1127, 1128, 1129, 1130, 1131, 1132, 1133, 1134, 1135, 1136, 1137,
+    1138, 1139, 1140, 1141, 1142, 1143, 1144, 1208, 1209, 1210, 1211, 1212, 1213, 1214, 1215, 1216, 1217, 1218, 1219,
+    1220, 1221, 1222, 1223, 1224, 1225, 1226, 1227, 1228, 1229, 1230, 1231, 1232, 1233, 1234, 1235, 1236, 1237, 1238,
+    1239, 1240, 1241, 1242, 1243, 1244, 1245, 1246,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying\0\
@@ -660,20 +675,22 @@ a value does not match the type of its column; convert the value to the column's
 a row has no value for a non-nullable column; supply a value for that column\0\
 the bootstrap server did not know the coordinator yet, so the request was not sent; retry on a new connection\0\
 a bucket has no known leader, so its offsets cannot be listed; wait for the election, and retry\0\
+none of the bootstrap host names could be resolved; wait for the servers to start, and if the error persists, check `bootstrap.servers` and DNS\0\
 the server failed without a specific error code; see the error message for details, and verify any write before retrying\0\
 the coordinator is not ready yet; wait for it, and verify any write before retrying\0\
-the table whose metadata was requested does not exist; create it or check the name\0\
+the table whose metadata was requested does not exist; create the table or check the name\0\
+the schema could not be registered, usually because another client is creating the table; verify the write before retrying, and if the error persists, look for a leftover schema node in ZooKeeper\0\
 the request succeeded; no action is needed\0\
 the connection was lost before the response arrived; refresh metadata, and verify any write before retrying\0\
 the client could not connect, so the request was not sent; check that the server is running and that its address is correct\0\
 the peer does not support this API or version; upgrade the client or the server, whichever is older\0\
 a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists\0\
 the database does not exist; create it or check the name\0\
-the default database does not exist, as in a new cluster that is still starting; wait, and create it if the error persists\0\
+the default database does not exist, probably because the cluster is still starting; wait, and create the database if the error persists\0\
 the database still contains tables; drop them first\0\
 the database already exists, possibly created by this request; use the existing database or choose another name\0\
 the table does not exist; create it or check the name\0\
-the client has no metadata for the table, as when it knows no tablet server; call `get_table` again, and if the error persists, check that the table exists and that you may access it\0\
+the client has no metadata for the table, for example because no tablet server was reachable; call `get_table` again, and if the error persists, check that the table exists and that you may access it\0\
 the table already exists; use the existing table or choose another name\0\
 the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying\0\
 the server's log store failed; refresh metadata, and verify any write before retrying\0\
@@ -750,36 +767,36 @@ the key-value store is close to a write stall, and an earlier attempt may have b
 too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying\0\
 the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 107] = [
-    0, 145, 233, 345, 434, 518, 598, 706, 841, 926, 1036, 1126, 1208, 1279, 1365, 1442, 1552, 1648, 1769, 1853, 1936,
-    1979, 2087, 2211, 2311, 2455, 2512, 2635, 2687, 2799, 2853, 3036, 3108, 3249, 3335, 3436, 3553, 3661, 3795, 3864,
-    4019, 4118, 4168, 4300, 4437, 4488, 4554, 4627, 4772, 4941, 5121, 5290, 5375, 5434, 5552, 5648, 5771, 5906, 5985,
-    6119, 6255, 6369, 6505, 6585, 6684, 6775, 6867, 6981, 7103, 7168, 7243, 7328, 7399, 7483, 7574, 7677, 7782, 7887,
-    8003, 8082, 8162, 8240, 8324, 8378, 8472, 8536, 8683, 8786, 8858, 8949, 9000, 9062, 9126, 9276, 9337, 9407, 9495,
-    9557, 9633, 9731, 9804, 9887, 10039, 10146, 10291, 10454, 10606,
+static MESSAGES_AT: [u32; 109] = [
+    0, 145, 233, 345, 434, 518, 598, 706, 841, 926, 1036, 1126, 1208, 1279, 1365, 1442, 1552, 1648, 1792, 1913, 1997,
+    2087, 2283, 2326, 2434, 2558, 2658, 2802, 2859, 2996, 3048, 3160, 3214, 3414, 3486, 3627, 3713, 3814, 3931, 4039,
+    4173, 4242, 4397, 4496, 4546, 4678, 4815, 4866, 4932, 5005, 5150, 5319, 5499, 5668, 5753, 5812, 5930, 6026, 6149,
+    6284, 6363, 6497, 6633, 6747, 6883, 6963, 7062, 7153, 7245, 7359, 7481, 7546, 7621, 7706, 7777, 7861, 7952, 8055,
+    8160, 8265, 8381, 8460, 8540, 8618, 8702, 8756, 8850, 8914, 9061, 9164, 9236, 9327, 9378, 9440, 9504, 9654, 9715,
+    9785, 9873, 9935, 10011, 10109, 10182, 10265, 10417, 10524, 10669, 10832, 10984,
 ];
 static NAME_SLOTS: [Slot; 83] = [
-    Slot::new(1729, 27, 78), Slot::new(1757, 23, 79), Slot::new(1504, 24, 70), Slot::new(1079, 17, 54),
-    Slot::new(2492, 34, 90), Slot::new(2132, 27, 92), Slot::new(698, 26, 41), Slot::new(2195, 29, 94),
-    Slot::new(2349, 17, 101), Slot::new(2367, 39, 102), Slot::new(1265, 31, 61), Slot::new(1210, 29, 59),
-    Slot::new(325, 19, 23), Slot::new(1589, 24, 73), Slot::new(1133, 33, 57), Slot::new(418, 22, 28),
-    Slot::new(361, 18, 25), Slot::new(2527, 30, 91), Slot::new(510, 21, 33), Slot::new(725, 26, 42),
-    Slot::new(1983, 29, 87), Slot::new(867, 33, 47), Slot::new(1062, 16, 53), Slot::new(2275, 15, 97),
-    Slot::new(532, 20, 34), Slot::new(674, 23, 40), Slot::new(221, 20, 17), Slot::new(1002, 29, 51),
-    Slot::new(1032, 29, 52), Slot::new(2068, 33, 90), Slot::new(493, 16, 32), Slot::new(473, 19, 31),
-    Slot::new(2438, 30, 104), Slot::new(1297, 28, 62), Slot::new(649, 24, 39), Slot::new(289, 17, 21),
-    Slot::new(2225, 16, 95), Slot::new(2160, 34, 93), Slot::new(1837, 32, 82), Slot::new(1954, 28, 86),
-    Slot::new(1614, 32, 74), Slot::new(1476, 27, 69), Slot::new(835, 31, 46), Slot::new(1529, 37, 71),
-    Slot::new(1647, 30, 75), Slot::new(1167, 42, 58), Slot::new(2102, 29, 91), Slot::new(1354, 25, 64),
-    Slot::new(2310, 20, 99), Slot::new(1240, 24, 60), Slot::new(2469, 22, 105), Slot::new(2331, 17, 100),
-    Slot::new(1567, 21, 72), Slot::new(1326, 27, 63), Slot::new(1870, 34, 83), Slot::new(345, 15, 24),
-    Slot::new(0, 12, 0), Slot::new(1402, 20, 66), Slot::new(969, 32, 50), Slot::new(1678, 27, 76),
-    Slot::new(399, 18, 27), Slot::new(2291, 18, 98), Slot::new(1444, 31, 68), Slot::new(2041, 26, 89),
-    Slot::new(1781, 24, 80), Slot::new(1706, 22, 77), Slot::new(441, 15, 29), Slot::new(1905, 23, 84),
-    Slot::new(622, 26, 38), Slot::new(1806, 30, 81), Slot::new(2242, 32, 96), Slot::new(2407, 30, 103),
-    Slot::new(801, 33, 45), Slot::new(1380, 21, 65), Slot::new(779, 21, 44), Slot::new(1929, 24, 85),
-    Slot::new(284, 4, 20), Slot::new(2013, 27, 88), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
-    Slot::new(553, 22, 35), Slot::new(0, 12, 0),
+    Slot::new(1763, 27, 80), Slot::new(1791, 23, 81), Slot::new(1538, 24, 72), Slot::new(1113, 17, 56),
+    Slot::new(2526, 34, 92), Slot::new(2166, 27, 94), Slot::new(732, 26, 43), Slot::new(2229, 29, 96),
+    Slot::new(2383, 17, 103), Slot::new(2401, 39, 104), Slot::new(1299, 31, 63), Slot::new(1244, 29, 61),
+    Slot::new(359, 19, 25), Slot::new(1623, 24, 75), Slot::new(1167, 33, 59), Slot::new(452, 22, 30),
+    Slot::new(395, 18, 27), Slot::new(2561, 30, 93), Slot::new(544, 21, 35), Slot::new(759, 26, 44),
+    Slot::new(2017, 29, 89), Slot::new(901, 33, 49), Slot::new(1096, 16, 55), Slot::new(2309, 15, 99),
+    Slot::new(566, 20, 36), Slot::new(708, 23, 42), Slot::new(234, 20, 18), Slot::new(1036, 29, 53),
+    Slot::new(1066, 29, 54), Slot::new(2102, 33, 92), Slot::new(527, 16, 34), Slot::new(507, 19, 33),
+    Slot::new(2472, 30, 106), Slot::new(1331, 28, 64), Slot::new(683, 24, 41), Slot::new(323, 17, 23),
+    Slot::new(2259, 16, 97), Slot::new(2194, 34, 95), Slot::new(1871, 32, 84), Slot::new(1988, 28, 88),
+    Slot::new(1648, 32, 76), Slot::new(1510, 27, 71), Slot::new(869, 31, 48), Slot::new(1563, 37, 73),
+    Slot::new(1681, 30, 77), Slot::new(1201, 42, 60), Slot::new(2136, 29, 93), Slot::new(1388, 25, 66),
+    Slot::new(2344, 20, 101), Slot::new(1274, 24, 62), Slot::new(2503, 22, 107), Slot::new(2365, 17, 102),
+    Slot::new(1601, 21, 74), Slot::new(1360, 27, 65), Slot::new(1904, 34, 85), Slot::new(379, 15, 26),
+    Slot::new(0, 12, 0), Slot::new(1436, 20, 68), Slot::new(1003, 32, 52), Slot::new(1712, 27, 78),
+    Slot::new(433, 18, 29), Slot::new(2325, 18, 100), Slot::new(1478, 31, 70), Slot::new(2075, 26, 91),
+    Slot::new(1815, 24, 82), Slot::new(1740, 22, 79), Slot::new(475, 15, 31), Slot::new(1939, 23, 86),
+    Slot::new(656, 26, 40), Slot::new(1840, 30, 83), Slot::new(2276, 32, 98), Slot::new(2441, 30, 105),
+    Slot::new(835, 33, 47), Slot::new(1414, 21, 67), Slot::new(813, 21, 46), Slot::new(1963, 24, 87),
+    Slot::new(318, 4, 22), Slot::new(2047, 27, 90), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(587, 22, 37), Slot::new(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 41, 0, 31, 39, 65523, 0, 11, 0, 13, 35, 0, 65530, 5, 0, 30, 25, 65521, 65498, 33, 65535, 65513, 65534, 0, 23,
@@ -787,7 +804,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     46, 3, 0, 63, 0, 32, 5, 65535, 13, 0, 0, 14,
 ];
 static ALIAS_ROWS: [u16; 2] = [
-    90, 91,
+    92, 93,
 ];
 pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

@@ -45,6 +45,13 @@ def errors(stage):
             ),
         }
         healthy.provoke("fluss", Facts.SENT_ONCE, state, reads, others, run)
+    # The schema exists before its table while another client is creating that table.
+    zookeeper, tables = stage.fluss.zookeeper, "/metadata/databases/everyday/tables"
+    schema, _ = zookeeper.get(f"{tables}/log/schemas/1")
+    zookeeper.create(f"{tables}/raced/schemas/1", schema, makepath=True)
+    create = "create_table", "everyday.raced", 1, "table.replication.factor", "3"
+    stage.fails("create a table that is being created", *create)
     stage.fluss.prepare_table("everyday.claimed")
     jvm.everyday("fluss-client", "FlussDriver", stage.fluss.bootstrap)
+    zookeeper.delete(f"{tables}/raced", recursive=True)  # or the coordinator cannot restart
     stage.fluss.replicas("everyday.claimed")  # so that it does not change in a later scenario

@@ -23,6 +23,8 @@ def connecting(stage):
             "",
             connection="refused",
         )
+    unresolved = "connect", "coordinator.invalid:9123", 0, "false", "all", ""
+    stage.fails("unknown host", *unresolved, connection="refused", by=[stage.python, stage.rust])
     secure = f"127.0.0.1:{stage.fluss.coordinator.secure_port}"
     stage.fails(
         "wrong password", "connect", secure, 0, "false", "all", "wrong", connection="refused"

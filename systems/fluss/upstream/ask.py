@@ -49,7 +49,7 @@ def check_patterns():
     absent = {
         pattern
         for pattern in patterns
-        if any(part.strip().encode() not in code for part in re.split(r"\{\w*\}", pattern))
+        if any(part.strip().encode() not in code for part in re.split(r"\{\w*\}|'fluss'", pattern))
     }
     assert not absent, absent
 

@@ -81,6 +81,12 @@ class FlussDriver extends Driver {
                         .get();
         rejected("INVALID_REPLICATION_FACTOR", createWide);
         same(true, isRetried(createWide));
+        var unresolved = thrown(() -> connect("coordinator.invalid:9123"));
+        same(true, Derrno.mayRetry(unresolved, Operation.SINGLE_WRITE));
+        var fromWriter = new org.apache.fluss.exception.FlussRuntimeException(unresolved);
+        same(false, Derrno.mayRetry(fromWriter, Operation.SINGLE_WRITE));
+        var raced = admin.createTable(TablePath.of("everyday", "raced"), builder.build(), true);
+        same(true, Derrno.mayRetry(thrown(raced::get), Operation.IDEMPOTENT));
         rejected(
                 "TABLE_NOT_PARTITIONED_EXCEPTION",
                 () -> admin.createPartition(path, north, false).get());

@@ -14,7 +14,7 @@ from process import ROOT
 GUIDE = (ROOT / "docs/JAVA.md").read_text()
 REFERENCE = (ROOT / "docs/LANGUAGE-REFERENCE.md").read_text()
 # A placeholder, or what is inserted at run time.
-VARIABLE = r"\{\w+\}|^Subject|^Key| \(?503[ )]|(?:Caused by: )?(?:org|java)\.\S+ "
+VARIABLE = r"\{\w+\}|^Subject|^Key|fluss(?=.? does)| \(?503[ )]|(?:Caused by: )?(?:org|java)\.\S+ "
 
 
 def blocks(language, page=GUIDE):

@@ -50,12 +50,26 @@ fn only_the_message_shows_that_a_cluster_is_starting() {
         "java.lang.IllegalStateException: CoordinatorEventProcessor is not initialized yet.\n\tat";
     in_doubt(fluss::from_client(-1, not_ready), Kind::UNAVAILABLE);
     let too_few = "Replication factor: 3 larger than available tablet servers: 0.";
+    let bootstrap = |reason| {
+        let prefix = "Fluss hitting illegal argument error Unable to initialize cluster";
+        format!("{prefix} from bootstrap servers 'a:1': {reason}.")
+    };
     for (code, starting, permanent) in [
         (-1, not_ready, "java.lang.IllegalStateException: a bug"),
         (
             4,
             "Database fluss does not exist.",
             "Database shop does not exist.",
+        ),
+        (
+            4,
+            "Database 'fluss' does not exist.",
+            "Database 'shop' does not exist.",
+        ),
+        (
+            -2,
+            &bootstrap("failed to lookup address information: Try again"),
+            &bootstrap("invalid port value"),
         ),
         (7, "Table not found: a.b", "Table a.b does not exist."),
         (17, too_few, "Replication factor must be larger than 0."),

@@ -16,6 +16,7 @@ const SHARED_LISTS_QUOTES: &[&str] = &["\"", "'"];
 const SHARED_LISTS_LEADER_TEXTS: &[&str] = &["leadership lost", "not leader", "server has lost leadership", "server is not the leader"];
 const SHARED_LISTS_GENERIC_TEXTS: &[&str] = &["error", "ok", "timeout", "abort", "proxy error", "tls handshake failed", "tls handshake failed."];
 const SHARED_LISTS_MBEDTLS_FAILURES: &[&str] = &["mbedtls_ssl_handshake returned -", "mbedtls_ssl_setup returned -", "_parse returned -"];
+const SHARED_RULES_UNLESS_FLUSS_SCHEMA: &[Rule] = &[(&[Is(&["nodeexistsexception", "keepererrorcode = nodeexists"]), Earlier(&["Fail to register schema"])], REJECT)];
 const SHARED_RULES_SURE: &[Rule] = &[(&[], SURE)];
 const SHARED_RULES_ONLY_IF_NAMED: &[Rule] = &[(&[Named, Segment], SURE), (&[Named], LIKELY)];
 const SHARED_RULES_UNIQUE_NAME: &[Rule] = &[(&[Not(&ExactCase)], REJECT), (&[Numbered], SURE), (&[], SURE)];
@@ -33,7 +34,7 @@ const SHARED_RULES_LOGGED: &[Rule] = &[(&[AnyNamed], SURE), (&[], LIKELY)];
 const SHARED_RULES_LANGUAGE_RUNTIME: &[Rule] = &[(&[AnyNamed], LIKELY), (&[OtherNamed], REJECT), (&[Segment], POSSIBLE), (&[WholeLine], POSSIBLE)];
 const SHARED_RULES_WEAK_AFTER_MBEDTLS_ERROR: &[Rule] = &[(&[Mentions(SHARED_LISTS_MBEDTLS_FAILURES)], POSSIBLE)];
 pub(crate) const OTHER_SOFTWARE: &[&str] = &["mongo", "mongod", "mongodb", "cassandra", "elasticsearch", "opensearch", "consul", "nomad", "vault", "discord", "activemq", "pulsar", "nginx", "httpd", "apache2", "haproxy", "envoy", "docker", "dockerd", "containerd", "kubelet", "kubectl", "systemd", "kernel", "bash", "sh", "ssh", "sshd", "wget", "git", "fatal", "npm", "cargo", "rustc", "gcc", "apt", "apt-get", "dpkg", "rpm", "python3", "ffmpeg", "hbase", "s3", "aws", "mysql", "mysqld", "mariadb", "rabbitmq", "amqp", "memcached"];
-pub(crate) const CLASS_RULES: Rules = &[SHARED_RULES_CLASS];
+pub(crate) const CLASS_RULES: Rules = &[SHARED_RULES_UNLESS_FLUSS_SCHEMA, SHARED_RULES_CLASS];
 pub(crate) const DEFAULT: Group = Group { domains: &[], inside: &[], layer: Layer::System, derived: derived::none,
  words: &[], hosts: &[], prefixes: &[],
  codes: &[],
@@ -357,6 +358,8 @@ Group { domains: &[Domain::FLUSS, Domain::FLUSS_JAVA], inside: &[], layer: Layer
   Messages { code: Status::new(Domain::FLUSS, 1), rules: &[&[(&[Mentions(&["authenticat"])], REJECT)], &[(&[], SURE)]], texts: &["Failed to initialize fluss client connection to"] },
   Messages { code: Status::new(Domain::FLUSS, 1), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["Failed to establish connection to server", "no available tablet server"] },
   Messages { code: Status::new(Domain::FLUSS, -1).with_context_number(17), rules: &[&[(&[Mentions(&["fluss.exception.tablenotexistexception"])], SURE)]], texts: &["Failed to get tables"] },
+  Messages { code: Status::new(Domain::FLUSS, -2).with_context_number(32), rules: &[&[(&[Near(&["illegalconfigurationexception"]), Named], SURE)]], texts: &["No resolvable bootstrap urls given in"] },
+  Messages { code: Status::new(Domain::FLUSS, 4).with_context_number(16), rules: &[&[(&[Mentions(&["flusserror", "databasenotexistexception"])], SURE)]], texts: &["Database 'fluss' does not exist"] },
   Messages { code: Status::new(Domain::FLUSS, 7).with_context_number(16), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["Table not found: {table}"] },
   Messages { code: Status::new(Domain::FLUSS, 21), rules: &[SHARED_RULES_SURE], texts: &["Received unknown table or bucket error in fetch"] },
   Messages { code: Status::new(Domain::FLUSS, 44), rules: &[SHARED_RULES_SURE], texts: &["Leader not found for table bucket", "Leader not found after retry{n} times for table bucket"] },
@@ -794,7 +797,7 @@ Group { domains: &[Domain::ZOOKEEPER], inside: &[Domain::KAZOO], layer: Layer::S
   CodeForm { domain: Domain::ZOOKEEPER, context: 0, code: readers::listed, rules: &[ZOOKEEPER_RULES_NEGATIVE], prints: SHARED_LISTS_RETCODE_KEYS },
   CodeForm { domain: Domain::ZOOKEEPER, context: 0, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["replyheader::{*},{*},{number}"] },],
  texts: &[
-  TextForm { domains: &[], clients: &[Client::new("KeeperException")], prints: "KeeperErrorCode = {text}", number: readers::same, rules: &[SHARED_RULES_SURE] },
+  TextForm { domains: &[], clients: &[Client::new("KeeperException")], prints: "KeeperErrorCode = {text}", number: readers::same, rules: &[SHARED_RULES_UNLESS_FLUSS_SCHEMA, SHARED_RULES_SURE] },
   TextForm { domains: &[], clients: &[Client::new("node-zookeeper-client")], prints: "{text}", number: readers::same, rules: &[ZOOKEEPER_RULES_ANY_CASE] },
   TextForm { domains: &[], clients: &[], prints: "{text}", number: readers::same, rules: &[SHARED_RULES_NUMBER, SHARED_RULES_PREFIXED, SHARED_RULES_TEXT] },],
  names: &[
