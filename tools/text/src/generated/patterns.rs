@@ -16,7 +16,7 @@ const SHARED_LISTS_QUOTES: &[&str] = &["\"", "'"];
 const SHARED_LISTS_LEADER_TEXTS: &[&str] = &["leadership lost", "not leader", "server has lost leadership", "server is not the leader"];
 const SHARED_LISTS_GENERIC_TEXTS: &[&str] = &["error", "ok", "timeout", "abort", "proxy error", "tls handshake failed", "tls handshake failed."];
 const SHARED_LISTS_MBEDTLS_FAILURES: &[&str] = &["mbedtls_ssl_handshake returned -", "mbedtls_ssl_setup returned -", "_parse returned -"];
-const SHARED_RULES_UNLESS_FLUSS_SCHEMA: &[Rule] = &[(&[Is(&["nodeexistsexception", "keepererrorcode = nodeexists"]), Earlier(&["Fail to register schema"])], REJECT)];
+const SHARED_RULES_UNLESS_FLUSS_SCHEMA: &[Rule] = &[(&[Is(&["nodeexistsexception", "keepererrorcode = nodeexists"]), Earlier(&["Fail to register schema when creating table"])], REJECT)];
 const SHARED_RULES_SURE: &[Rule] = &[(&[], SURE)];
 const SHARED_RULES_ONLY_IF_NAMED: &[Rule] = &[(&[Named, Segment], SURE), (&[Named], LIKELY)];
 const SHARED_RULES_UNIQUE_NAME: &[Rule] = &[(&[Not(&ExactCase)], REJECT), (&[Numbered], SURE), (&[], SURE)];
@@ -359,7 +359,7 @@ Group { domains: &[Domain::FLUSS, Domain::FLUSS_JAVA], inside: &[], layer: Layer
   Messages { code: Status::new(Domain::FLUSS, 1), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["Failed to establish connection to server", "no available tablet server"] },
   Messages { code: Status::new(Domain::FLUSS, -1).with_context_number(17), rules: &[&[(&[Mentions(&["fluss.exception.tablenotexistexception"])], SURE)]], texts: &["Failed to get tables"] },
   Messages { code: Status::new(Domain::FLUSS, -2).with_context_number(32), rules: &[&[(&[Near(&["illegalconfigurationexception"]), Named], SURE)]], texts: &["No resolvable bootstrap urls given in"] },
-  Messages { code: Status::new(Domain::FLUSS, 4).with_context_number(16), rules: &[&[(&[Mentions(&["flusserror", "databasenotexistexception"])], SURE)]], texts: &["Database 'fluss' does not exist"] },
+  Messages { code: Status::new(Domain::FLUSS, 4).with_context_number(16), rules: &[&[(&[ExactCase, Mentions(&["flusserror", "fluss.exception.databasenotexistexception"])], SURE)]], texts: &["Database 'fluss' does not exist"] },
   Messages { code: Status::new(Domain::FLUSS, 7).with_context_number(16), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["Table not found: {table}"] },
   Messages { code: Status::new(Domain::FLUSS, 21), rules: &[SHARED_RULES_SURE], texts: &["Received unknown table or bucket error in fetch"] },
   Messages { code: Status::new(Domain::FLUSS, 44), rules: &[SHARED_RULES_SURE], texts: &["Leader not found for table bucket", "Leader not found after retry{n} times for table bucket"] },
