@@ -43,6 +43,8 @@ VERSION = subprocess.check_output([*process.nats_server(), "-v"], text=True).spl
 # This series keeps the ID of a rejected message, which looks like a copy that is being stored.
 KEEPS_REJECTED_IDS = VERSION.startswith("2.11.")
 DIVERGES_ON_EXPIRY = VERSION.startswith(("2.10.", "2.11."))
+# Later series do not answer while a server of a new cluster has yet to start.
+REPORTS_NO_PEERS = VERSION.startswith(("2.10.", "2.11."))
 LEASES, LEASE_SECONDS = 30, 2
 
 Call = collections.namedtuple("Call", "language write key revision outcome result")
@@ -147,7 +149,9 @@ def form_cluster():
         await nc.close()
 
     def was_refused():
-        return creation.done() or "JSClusterNoPeersErrF" in seen
+        return creation.done() or (
+            "JSClusterNoPeersErrF" in seen if REPORTS_NO_PEERS else bool(seen)
+        )
 
     *early, late = servers.PORTS
     seen, patience = set(), 2 * (MAX_RESTARTS * STUCK_SECONDS + process.TIMEOUT)
@@ -158,6 +162,7 @@ def form_cluster():
         servers.SERVERS[late].start()
         await_cluster()
         creation.result()
+    print(f"{VERSION} created a stream after {sorted(seen)}")
 
 
 def violations(name, calls):
