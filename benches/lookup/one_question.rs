@@ -107,6 +107,7 @@ pub(crate) fn fluss(error_code: i32, message: &str) -> bool {
             "Database fluss does not exist." | "Database 'fluss' does not exist."
         ),
         7 => message.starts_with("Table not found: "),
+        15 => message.starts_with("Table info not found for "),
         17 => message.starts_with("Replication factor: "),
         _ => false,
     }

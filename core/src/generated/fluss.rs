@@ -206,9 +206,9 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 77] = [
-    0, 18, 22, 23, 25, 26, 27, 29, 30, 31, 33, 34, 35, 36, 37, 40, 41, 42, 43, 44, 46, 47, 48, 49, 52, 53, 54, 55, 56,
-    59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87,
-    88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107,
+    0, 18, 22, 23, 25, 26, 27, 29, 30, 31, 33, 34, 35, 36, 37, 40, 41, 42, 44, 45, 47, 48, 49, 50, 53, 54, 55, 56, 57,
+    60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88,
+    89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107, 108,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -218,48 +218,49 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 31] = [
+static VARIANT_SLOTS: [Variant; 32] = [
     Variant::new(-2, 26, 0x19602), Variant::new(36, 16, 0x1660b), Variant::new(-2, 20, 0x1181e),
     Variant::new(-2, 23, 0x15315), Variant::new(-2, 32, 0x2521a), Variant::new(-2, 17, 0x19221),
     Variant::new(1, 16, 0x2531a), Variant::new(-2, 29, 0x19602), Variant::new(26, 1, 0x4a322),
-    Variant::new(-1, 16, 0x3621a), Variant::new(26, 2, 0x104a322), Variant::new(7, 16, 0x101630b),
+    Variant::new(-1, 16, 0x3621a), Variant::new(26, 2, 0x104a322), Variant::new(15, 16, 0x1530b),
     Variant::new(-2, 22, 0x19707), Variant::new(-2, 25, 0x35603), Variant::new(-2, 16, 0x51541c),
     Variant::new(-2, 19, 0x19602), Variant::new(-2, 28, 0x19602), Variant::new(-2, 31, 0x55317),
-    Variant::new(-1, 17, 0x3660b), Variant::new(-1, 18, 0x36210), Variant::new(17, 16, 0x5521a),
-    Variant::new(4, 16, 0x3520b), Variant::new(-2, 24, 0x32631b), Variant::new(21, 1, 0x3630b),
+    Variant::new(7, 16, 0x101630b), Variant::new(-1, 18, 0x36210), Variant::new(-1, 17, 0x3660b),
+    Variant::new(4, 16, 0x3520b), Variant::new(-2, 24, 0x32631b), Variant::new(17, 16, 0x5521a),
     Variant::new(-2, 18, 0x19602), Variant::new(-2, 21, 0x19707), Variant::new(-2, 30, 0x5531a),
-    Variant::new(12, 2, 0x1056316), Variant::new(12, 1, 0x5a318), Variant::new(-2, 27, 0x19602),
-    Variant::new(21, 2, 0x103630b),
+    Variant::new(12, 2, 0x1056316), Variant::new(21, 1, 0x3630b), Variant::new(-2, 27, 0x19602),
+    Variant::new(12, 1, 0x5a318), Variant::new(21, 2, 0x103630b),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    0, 0, 10, 0, 0, 2, 65532, 0, 0, 9, 18, 0, 0, 0, 19, 11, 0, 0, 65533, 0, 0, 4, 65534, 0, 0, 0, 65534, 0, 0, 22, 0,
-    29,
+    0, 0, 10, 0, 0, 2, 65532, 65533, 0, 16, 20, 0, 0, 0, 22, 16, 0, 0, 65533, 0, 0, 4, 65534, 0, 0, 0, 65534, 0, 0,
+    24, 0, 30,
 ];
-static VARIANT_ROWS: [u16; 31] = [
-    11, 69, 5, 8, 17, 2, 24, 14, 57, 19, 58, 32, 7, 10, 1, 4, 13, 16, 20, 21, 45, 28, 9, 50, 3, 6, 15, 39, 38, 12, 51,
+static VARIANT_ROWS: [u16; 32] = [
+    11, 70, 5, 8, 17, 2, 24, 14, 58, 19, 59, 43, 7, 10, 1, 4, 13, 16, 32, 21, 20, 28, 9, 46, 3, 6, 15, 39, 51, 12, 38,
+    52,
 ];
 pub(crate) const VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 32] = [
+static EDGES: [Edge; 33] = [
     Edge::new(39, 1, 2, 0, 255), Edge::new(32, 7, 8, 5, 255), Edge::new(111, 7, 12, 9, 255),
     Edge::new(110, 1, 18, 14, 255), Edge::new(116, 14, 17, 13, 255), Edge::new(111, 1, 19, 15, 255),
     Edge::new(112, 7, 13, 10, 255), Edge::new(32, 21, 22, 17, 255), Edge::new(101, 7, 9, 6, 255),
     Edge::new(117, 10, 11, 8, 255), Edge::new(115, 21, 24, 19, 255), Edge::new(104, 1, 7, 65535, 26),
-    Edge::new(98, 1, 3, 1, 255), Edge::new(17, 0, 30, 24, 255), Edge::new(100, 1, 4, 2, 255),
+    Edge::new(98, 1, 3, 1, 255), Edge::new(17, 0, 31, 25, 255), Edge::new(100, 1, 4, 2, 255),
     Edge::new(101, 1, 5, 3, 255), Edge::new(-1, 0, 21, 65535, 54), Edge::new(101, 21, 23, 18, 255),
     Edge::new(1, 0, 25, 20, 255), Edge::new(110, 14, 16, 12, 255), Edge::new(99, 14, 15, 11, 255),
     Edge::new(7, 0, 29, 23, 255), Edge::new(39, 26, 27, 21, 255), Edge::new(119, 1, 20, 16, 255),
-    Edge::new(102, 26, 28, 22, 255), Edge::new(4, 0, 26, 65535, 9), Edge::new(103, 1, 6, 4, 255),
-    Edge::new(114, 7, 14, 65535, 31), Edge::new(-2, 0, 1, 65535, 6), Edge::new(109, 7, 10, 7, 37), Edge::EMPTY,
-    Edge::EMPTY,
+    Edge::new(102, 26, 28, 22, 255), Edge::new(15, 0, 30, 24, 255), Edge::new(4, 0, 26, 65535, 9),
+    Edge::new(103, 1, 6, 4, 255), Edge::new(114, 7, 14, 65535, 31), Edge::new(-2, 0, 1, 65535, 6),
+    Edge::new(109, 7, 10, 7, 37), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 32] = [
-    65529, 0, 65532, 0, 0, 65523, 65532, 0, 65531, 8, 0, 0, 65534, 0, 65529, 0, 0, 0, 0, 21, 21, 0, 0, 65533, 10, 22,
-    22, 65528, 20, 65532, 0, 11,
+    65529, 0, 65532, 0, 0, 65523, 65532, 0, 65531, 8, 0, 0, 65534, 0, 65529, 0, 0, 0, 0, 21, 21, 0, 6, 65534, 11, 23,
+    23, 65528, 21, 65532, 0, 11,
 ];
-static WORDED_ROWS: [Rule; 25] = [
+static WORDED_ROWS: [Rule; 26] = [
     Rule::new(-2, 28, 0, 3, 65535), Rule::new(-2, 17, 13, 2, 65535), Rule::new(-2, 23, 40, 2, 65535),
     Rule::new(-2, 27, 64, 3, 65535), Rule::new(-2, 29, 91, 2, 65535), Rule::new(-2, 20, 132, 2, 65535),
     Rule::new(-2, 19, 162, 2, 65535), Rule::new(-2, 18, 197, 2, 65535), Rule::new(-2, 32, 237, 3, 7),
@@ -268,9 +269,9 @@ static WORDED_ROWS: [Rule; 25] = [
     Rule::new(-2, 22, 679, 2, 65535), Rule::new(-2, 16, 707, 2, 65535), Rule::new(-1, 18, 731, 2, 65535),
     Rule::new(-1, 17, 807, 3, 65535), Rule::new(-1, 16, 944, 2, 65535), Rule::new(1, 16, 1028, 2, 65535),
     Rule::new(4, 16, 1100, 1, 65535), Rule::new(4, 16, 1133, 1, 65535), Rule::new(7, 16, 1164, 2, 65535),
-    Rule::new(17, 16, 1183, 3, 65535),
+    Rule::new(15, 16, 1183, 2, 65535), Rule::new(17, 16, 1210, 3, 65535),
 ];
-static WORDINGS: [u8; 1245] = *b"\
+static WORDINGS: [u8; 1272] = *b"\
 \x07Field \'\x03\': \x00\
 \x18Fluss buffer exhausted: \x01.\
 \x15Invalid server type: \x01.\
@@ -295,6 +296,7 @@ static WORDINGS: [u8; 1245] = *b"\
 \x20Database \'fluss\' does not exist.\
 \x1eDatabase fluss does not exist.\
 \x11Table not found: \x00\
+\x19Table info not found for \x00\
 \x14Replication factor: \x27 larger than available tablet servers: \x00\
 ";
 pub(crate) const RULES: Rules = Rules {
@@ -302,7 +304,7 @@ pub(crate) const RULES: Rules = Rules {
     perfect: Perfect { factor: 0x2e2b795f2d10fd85, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 108] = [
+static META: [Meta; 109] = [
     Meta::new(-2, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(-2, 0x51541c, 16, 0, 65535, 107, 0),
     Meta::new(-2, 0x19221, 17, 0, 65535, 12, 0),
@@ -346,6 +348,7 @@ static META: [Meta; 108] = [
     Meta::new(13, 0x39604, 0, 0, 43, 90, 0),
     Meta::new(14, 0x103a223, 0, 0, 44, 74, 0),
     Meta::new(15, 0x39602, 0, 0, 45, 22, 0),
+    Meta::new(15, 0x1530b, 16, 0, 65535, 2, 0),
     Meta::new(16, 0x39602, 0, 0, 46, 22, 0),
     Meta::new(17, 0x39602, 0, 0, 47, 22, 0),
     Meta::new(17, 0x5521a, 16, 0, 47, 111, 0),
@@ -412,7 +415,7 @@ static META: [Meta; 108] = [
     Meta::new(73, 0x103621f, 0, 0, 103, 11, 0),
     Meta::new(74, 0x536415, 0, 0, 104, 116, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 108] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 109] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 CLIENT_ERROR\0\
@@ -457,6 +460,7 @@ NOT_LEADER_OR_FOLLOWER\0\
 NOT_LEADER_OR_FOLLOWER\0\
 RECORD_TOO_LARGE_EXCEPTION\0\
 CORRUPT_RECORD_EXCEPTION\0\
+INVALID_TABLE_EXCEPTION\0\
 INVALID_TABLE_EXCEPTION\0\
 INVALID_DATABASE_EXCEPTION\0\
 INVALID_REPLICATION_FACTOR\0\
@@ -524,13 +528,13 @@ STORAGE_BACKPRESSURE_EXCEPTION\0\
 HISTORICAL_PARTITION_THROTTLED\0\
 INVALID_BUCKET_ROUTING\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 109] = [
+static NAMES_AT: [u32; 110] = [
     0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 156, 169, 182, 195, 208, 221, 234, 255, 276, 297, 318, 323,
-    341, 359, 379, 395, 414, 433, 452, 475, 491, 507, 527, 544, 566, 587, 610, 633, 656, 683, 708, 732, 759, 786, 813,
-    835, 869, 901, 935, 969, 1003, 1036, 1066, 1096, 1113, 1131, 1149, 1167, 1201, 1244, 1274, 1299, 1331, 1360, 1388,
-    1414, 1436, 1457, 1478, 1510, 1538, 1563, 1601, 1623, 1648, 1681, 1712, 1740, 1763, 1791, 1815, 1840, 1871, 1904,
-    1939, 1963, 1988, 2017, 2047, 2075, 2102, 2136, 2166, 2194, 2229, 2259, 2276, 2309, 2325, 2344, 2365, 2383, 2401,
-    2441, 2472, 2503, 2526,
+    341, 359, 379, 395, 414, 433, 452, 475, 491, 507, 527, 544, 566, 587, 610, 633, 656, 683, 708, 732, 756, 783, 810,
+    837, 859, 893, 925, 959, 993, 1027, 1060, 1090, 1120, 1137, 1155, 1173, 1191, 1225, 1268, 1298, 1323, 1355, 1384,
+    1412, 1438, 1460, 1481, 1502, 1534, 1562, 1587, 1625, 1647, 1672, 1705, 1736, 1764, 1787, 1815, 1839, 1864, 1895,
+    1928, 1963, 1987, 2012, 2041, 2071, 2099, 2126, 2160, 2190, 2218, 2253, 2283, 2300, 2333, 2349, 2368, 2389, 2407,
+    2425, 2465, 2496, 2527, 2550,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
@@ -569,6 +573,7 @@ Fail to register schema when creating table {table}\0\
 \0\
 \0\
 Database fluss does not exist.\0\
+\0\
 \0\
 \0\
 \0\
@@ -649,13 +654,13 @@ Cannot safely reroute writes from missing partition {partition}\0\
 \0\
 \0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 109] = [
+static TEXTS_AT: [u32; 110] = [
     0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 450, 492, 534, 560, 606, 692, 766, 890, 891, 940, 941, 993, 994,
     995, 996, 997, 998, 999, 1030, 1031, 1032, 1033, 1034, 1035, 1036, 1037, 1038, 1039, 1040, 1041, 1042, 1043, 1044,
-    1045, 1046, 1121, 1122, 1123, 1124, 1125, 1126, 1127, 1128, 1129, 1130, 1131, 1132, 1133, 1134, 1135, 1136, 1137,
-    1138, 1139, 1140, 1141, 1142, 1143, 1144, 1208, 1209, 1210, 1211, 1212, 1213, 1214, 1215, 1216, 1217, 1218, 1219,
+    1045, 1046, 1047, 1122, 1123, 1124, 1125, 1126, 1127, 1128, 1129, 1130, 1131, 1132, 1133, 1134, 1135, 1136, 1137,
+    1138, 1139, 1140, 1141, 1142, 1143, 1144, 1145, 1209, 1210, 1211, 1212, 1213, 1214, 1215, 1216, 1217, 1218, 1219,
     1220, 1221, 1222, 1223, 1224, 1225, 1226, 1227, 1228, 1229, 1230, 1231, 1232, 1233, 1234, 1235, 1236, 1237, 1238,
-    1239, 1240, 1241, 1242, 1243, 1244, 1245, 1246,
+    1239, 1240, 1241, 1242, 1243, 1244, 1245, 1246, 1247,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying\0\
@@ -701,6 +706,7 @@ the server is not the bucket's leader and rejected the last attempt; refresh met
 a record exceeds the size limit; split the record or reduce its size\0\
 a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists\0\
 the table's name, descriptor or type is invalid for this call; check the table name and definition\0\
+the client has no metadata for the table, for example because no tablet server was reachable; retry, and if the error persists, check that the table exists and that you may access it\0\
 the database name is invalid; choose another name\0\
 the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers\0\
 too few tablet servers are running for the replication factor; wait for them, and if the error persists, add servers or lower the factor\0\
@@ -767,35 +773,35 @@ the key-value store is close to a write stall, and an earlier attempt may have b
 too many requests for historical partitions are in flight, and an earlier attempt may have been stored; wait at least 100 ms, and verify any write before retrying\0\
 the request used a missing or outdated bucket count, which stops the Java client's writers; open a new connection, and verify any write before retrying\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 109] = [
+static MESSAGES_AT: [u32; 110] = [
     0, 145, 233, 345, 434, 518, 598, 706, 841, 926, 1036, 1126, 1208, 1279, 1365, 1442, 1552, 1648, 1792, 1913, 1997,
     2087, 2283, 2326, 2434, 2558, 2658, 2802, 2859, 2996, 3048, 3160, 3214, 3414, 3486, 3627, 3713, 3814, 3931, 4039,
-    4173, 4242, 4397, 4496, 4546, 4678, 4815, 4866, 4932, 5005, 5150, 5319, 5499, 5668, 5753, 5812, 5930, 6026, 6149,
-    6284, 6363, 6497, 6633, 6747, 6883, 6963, 7062, 7153, 7245, 7359, 7481, 7546, 7621, 7706, 7777, 7861, 7952, 8055,
-    8160, 8265, 8381, 8460, 8540, 8618, 8702, 8756, 8850, 8914, 9061, 9164, 9236, 9327, 9378, 9440, 9504, 9654, 9715,
-    9785, 9873, 9935, 10011, 10109, 10182, 10265, 10417, 10524, 10669, 10832, 10984,
+    4173, 4242, 4397, 4496, 4679, 4729, 4861, 4998, 5049, 5115, 5188, 5333, 5502, 5682, 5851, 5936, 5995, 6113, 6209,
+    6332, 6467, 6546, 6680, 6816, 6930, 7066, 7146, 7245, 7336, 7428, 7542, 7664, 7729, 7804, 7889, 7960, 8044, 8135,
+    8238, 8343, 8448, 8564, 8643, 8723, 8801, 8885, 8939, 9033, 9097, 9244, 9347, 9419, 9510, 9561, 9623, 9687, 9837,
+    9898, 9968, 10056, 10118, 10194, 10292, 10365, 10448, 10600, 10707, 10852, 11015, 11167,
 ];
 static NAME_SLOTS: [Slot; 83] = [
-    Slot::new(1763, 27, 80), Slot::new(1791, 23, 81), Slot::new(1538, 24, 72), Slot::new(1113, 17, 56),
-    Slot::new(2526, 34, 92), Slot::new(2166, 27, 94), Slot::new(732, 26, 43), Slot::new(2229, 29, 96),
-    Slot::new(2383, 17, 103), Slot::new(2401, 39, 104), Slot::new(1299, 31, 63), Slot::new(1244, 29, 61),
-    Slot::new(359, 19, 25), Slot::new(1623, 24, 75), Slot::new(1167, 33, 59), Slot::new(452, 22, 30),
-    Slot::new(395, 18, 27), Slot::new(2561, 30, 93), Slot::new(544, 21, 35), Slot::new(759, 26, 44),
-    Slot::new(2017, 29, 89), Slot::new(901, 33, 49), Slot::new(1096, 16, 55), Slot::new(2309, 15, 99),
-    Slot::new(566, 20, 36), Slot::new(708, 23, 42), Slot::new(234, 20, 18), Slot::new(1036, 29, 53),
-    Slot::new(1066, 29, 54), Slot::new(2102, 33, 92), Slot::new(527, 16, 34), Slot::new(507, 19, 33),
-    Slot::new(2472, 30, 106), Slot::new(1331, 28, 64), Slot::new(683, 24, 41), Slot::new(323, 17, 23),
-    Slot::new(2259, 16, 97), Slot::new(2194, 34, 95), Slot::new(1871, 32, 84), Slot::new(1988, 28, 88),
-    Slot::new(1648, 32, 76), Slot::new(1510, 27, 71), Slot::new(869, 31, 48), Slot::new(1563, 37, 73),
-    Slot::new(1681, 30, 77), Slot::new(1201, 42, 60), Slot::new(2136, 29, 93), Slot::new(1388, 25, 66),
-    Slot::new(2344, 20, 101), Slot::new(1274, 24, 62), Slot::new(2503, 22, 107), Slot::new(2365, 17, 102),
-    Slot::new(1601, 21, 74), Slot::new(1360, 27, 65), Slot::new(1904, 34, 85), Slot::new(379, 15, 26),
-    Slot::new(0, 12, 0), Slot::new(1436, 20, 68), Slot::new(1003, 32, 52), Slot::new(1712, 27, 78),
-    Slot::new(433, 18, 29), Slot::new(2325, 18, 100), Slot::new(1478, 31, 70), Slot::new(2075, 26, 91),
-    Slot::new(1815, 24, 82), Slot::new(1740, 22, 79), Slot::new(475, 15, 31), Slot::new(1939, 23, 86),
-    Slot::new(656, 26, 40), Slot::new(1840, 30, 83), Slot::new(2276, 32, 98), Slot::new(2441, 30, 105),
-    Slot::new(835, 33, 47), Slot::new(1414, 21, 67), Slot::new(813, 21, 46), Slot::new(1963, 24, 87),
-    Slot::new(318, 4, 22), Slot::new(2047, 27, 90), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(1787, 27, 81), Slot::new(1815, 23, 82), Slot::new(1562, 24, 73), Slot::new(1137, 17, 57),
+    Slot::new(2550, 34, 93), Slot::new(2190, 27, 95), Slot::new(756, 26, 44), Slot::new(2253, 29, 97),
+    Slot::new(2407, 17, 104), Slot::new(2425, 39, 105), Slot::new(1323, 31, 64), Slot::new(1268, 29, 62),
+    Slot::new(359, 19, 25), Slot::new(1647, 24, 76), Slot::new(1191, 33, 60), Slot::new(452, 22, 30),
+    Slot::new(395, 18, 27), Slot::new(2585, 30, 94), Slot::new(544, 21, 35), Slot::new(783, 26, 45),
+    Slot::new(2041, 29, 90), Slot::new(925, 33, 50), Slot::new(1120, 16, 56), Slot::new(2333, 15, 100),
+    Slot::new(566, 20, 36), Slot::new(708, 23, 42), Slot::new(234, 20, 18), Slot::new(1060, 29, 54),
+    Slot::new(1090, 29, 55), Slot::new(2126, 33, 93), Slot::new(527, 16, 34), Slot::new(507, 19, 33),
+    Slot::new(2496, 30, 107), Slot::new(1355, 28, 65), Slot::new(683, 24, 41), Slot::new(323, 17, 23),
+    Slot::new(2283, 16, 98), Slot::new(2218, 34, 96), Slot::new(1895, 32, 85), Slot::new(2012, 28, 89),
+    Slot::new(1672, 32, 77), Slot::new(1534, 27, 72), Slot::new(893, 31, 49), Slot::new(1587, 37, 74),
+    Slot::new(1705, 30, 78), Slot::new(1225, 42, 61), Slot::new(2160, 29, 94), Slot::new(1412, 25, 67),
+    Slot::new(2368, 20, 102), Slot::new(1298, 24, 63), Slot::new(2527, 22, 108), Slot::new(2389, 17, 103),
+    Slot::new(1625, 21, 75), Slot::new(1384, 27, 66), Slot::new(1928, 34, 86), Slot::new(379, 15, 26),
+    Slot::new(0, 12, 0), Slot::new(1460, 20, 69), Slot::new(1027, 32, 53), Slot::new(1736, 27, 79),
+    Slot::new(433, 18, 29), Slot::new(2349, 18, 101), Slot::new(1502, 31, 71), Slot::new(2099, 26, 92),
+    Slot::new(1839, 24, 83), Slot::new(1764, 22, 80), Slot::new(475, 15, 31), Slot::new(1963, 23, 87),
+    Slot::new(656, 26, 40), Slot::new(1864, 30, 84), Slot::new(2300, 32, 99), Slot::new(2465, 30, 106),
+    Slot::new(859, 33, 48), Slot::new(1438, 21, 68), Slot::new(837, 21, 47), Slot::new(1987, 24, 88),
+    Slot::new(318, 4, 22), Slot::new(2071, 27, 91), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
     Slot::new(587, 22, 37), Slot::new(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
@@ -804,7 +810,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     46, 3, 0, 63, 0, 32, 5, 65535, 13, 0, 0, 14,
 ];
 static ALIAS_ROWS: [u16; 2] = [
-    92, 93,
+    93, 94,
 ];
 pub(crate) const NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,

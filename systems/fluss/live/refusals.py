@@ -251,6 +251,7 @@ def broken_servers(stage):
     for client in native:
         client.connect("main", f"127.0.0.1:{node.port}")
     stage.fails("open a table through a starting server", "open", "shop.log", by=native)
+    stage.fails("list offsets through a starting server", "offset_at", "shop.log", 0, by=native)
     stage.fails("drop a table through a starting server", "drop_table", "shop.log", by=native)
     coordinator.command.append("-Dauthorizer.enabled=false")
     coordinator.start()

@@ -72,6 +72,11 @@ fn only_the_message_shows_that_a_cluster_is_starting() {
             &bootstrap("invalid port value"),
         ),
         (7, "Table not found: a.b", "Table a.b does not exist."),
+        (
+            15,
+            "Table info not found for a.b",
+            "Table name a b is invalid",
+        ),
         (17, too_few, "Replication factor must be larger than 0."),
     ] {
         let is_retried = |text| {

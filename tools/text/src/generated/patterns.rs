@@ -361,6 +361,7 @@ Group { domains: &[Domain::FLUSS, Domain::FLUSS_JAVA], inside: &[], layer: Layer
   Messages { code: Status::new(Domain::FLUSS, -2).with_context_number(32), rules: &[&[(&[Near(&["illegalconfigurationexception"]), Named], SURE)]], texts: &["No resolvable bootstrap urls given in"] },
   Messages { code: Status::new(Domain::FLUSS, 4).with_context_number(16), rules: &[&[(&[ExactCase, Mentions(&["flusserror", "fluss.exception.databasenotexistexception"])], SURE)]], texts: &["Database 'fluss' does not exist"] },
   Messages { code: Status::new(Domain::FLUSS, 7).with_context_number(16), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["Table not found: {table}"] },
+  Messages { code: Status::new(Domain::FLUSS, 15).with_context_number(16), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["Table info not found for {table}"] },
   Messages { code: Status::new(Domain::FLUSS, 21), rules: &[SHARED_RULES_SURE], texts: &["Received unknown table or bucket error in fetch"] },
   Messages { code: Status::new(Domain::FLUSS, 44), rules: &[SHARED_RULES_SURE], texts: &["Leader not found for table bucket", "Leader not found after retry{n} times for table bucket"] },
   Messages { code: Status::new(Domain::FLUSS, 48), rules: &[SHARED_RULES_SURE], texts: &["Principal {name} have no authorization to operate"] },

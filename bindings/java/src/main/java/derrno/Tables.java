@@ -98,6 +98,7 @@ final class Tables {
         t.row(13, 0, 0x39604, "RECORD_TOO_LARGE_EXCEPTION", "a record exceeds the size limit; split the record or reduce its size");
         t.row(14, 0, 0x103a223, "CORRUPT_RECORD_EXCEPTION", "a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists");
         t.row(15, 0, 0x39602, "INVALID_TABLE_EXCEPTION", "the table's name, descriptor or type is invalid for this call; check the table name and definition");
+        t.row(15, 16, 0x1530b, "INVALID_TABLE_EXCEPTION", "the client has no metadata for the table, for example because no tablet server was reachable; retry, and if the error persists, check that the table exists and that you may access it");
         t.row(16, 0, 0x39602, "INVALID_DATABASE_EXCEPTION", "the database name is invalid; choose another name");
         t.row(17, 0, 0x39602, "INVALID_REPLICATION_FACTOR", "the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers");
         t.row(17, 16, 0x5521a, "INVALID_REPLICATION_FACTOR", "too few tablet servers are running for the replication factor; wait for them, and if the error persists, add servers or lower the factor");
