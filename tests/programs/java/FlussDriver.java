@@ -1,8 +1,10 @@
 import derrno.*;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.fluss.client.*;
+import org.apache.fluss.client.admin.OffsetSpec;
 import org.apache.fluss.client.table.writer.*;
 import org.apache.fluss.config.Configuration;
 import org.apache.fluss.metadata.*;
@@ -97,6 +99,10 @@ class FlussDriver extends Driver {
                 "PARTITION_NOT_EXISTS",
                 () -> admin.dropPartition(regions, south, false).get());
         rejected("SCHEMA_NOT_EXIST", () -> admin.getTableSchema(path, 9).get());
+        // To the client, a missing bucket looks like one that has yet to elect its first leader.
+        var leaderless =
+                thrown(() -> admin.listOffsets(path, List.of(9), new OffsetSpec.LatestSpec()));
+        same(true, Derrno.mayRetry(leaderless, Operation.READ));
         rejected("NETWORK_EXCEPTION", () -> connect(nowhere));
         same(false, admin.tableExists(none).get());
 

@@ -1445,6 +1445,7 @@ final class Tables {
         Exceptions.rule("java.lang.IllegalArgumentException", FLUSS.find(-2, 27), 0x19602, false, "The field count of the row does not match the table schema. ", "");
         Exceptions.rule("org.apache.fluss.*.FetchException", FLUSS.find(19, 0), 0x35603, false, "The fetching offset ", " is out of range: ", "");
         Exceptions.rule("java.io.EOFException", FLUSS.find(-2, 17), 0x19221, false, "Failed to allocate new segment within the configured max blocking time ", "");
+        Exceptions.rule("org.apache.fluss.*.FlussRuntimeException", FLUSS.find(44, 0), 0x1056317, false, "Leader not found after retry ", "");
         Exceptions.rule("org.apache.fluss.*.UnknownServerException", FLUSS.find(-1, 16), 0x3621a, false, "java.lang.IllegalStateException: CoordinatorEventProcessor is not initialized yet.", "");
         Exceptions.rule("org.apache.fluss.*.DatabaseNotExistException", FLUSS.find(4, 16), 0x3520b, false, "Database fluss does not exist.");
         Exceptions.rule("org.apache.fluss.*.DatabaseNotExistException", FLUSS.find(4, 16), 0x3520b, false, "Database 'fluss' does not exist.");
