@@ -16,7 +16,7 @@ import (
 // queue cannot revive it.
 const guardSuffix = "-guard"
 
-// guards maps a guardKey to the check of a guard. It is global because a ZooKeeper is a plain value,
+// guards maps a guardKey to a *guard. It is global because a ZooKeeper is a plain value,
 // which a program can build for each call. Forgetting an entry is always safe.
 var guards sync.Map
 
@@ -26,6 +26,14 @@ type guardKey struct {
 	receipts string
 }
 
+// Writers share one create, which outlasts their contexts. If each made its own, a stall could leave
+// more ephemeral nodes than the servers can delete when the session ends.
+type guard struct {
+	once  sync.Once
+	check *zk.CheckVersionRequest
+	err   error
+}
+
 var errGuardRemoved = derrno.WithKind(errors.New("derrno: the session's guard node was removed"),
 	derrno.KindUnavailable)
 
@@ -33,21 +41,27 @@ func (z ZooKeeper) newGuard() *zk.CheckVersionRequest {
 	return &zk.CheckVersionRequest{Path: z.newReceipt() + guardSuffix, Version: anyVersion}
 }
 
-// guard returns the check of the session's guard, which it creates if there is none.
-func (z ZooKeeper) guard(ctx context.Context, key guardKey) (any, error) {
-	if check, ok := guards.Load(key); ok {
-		return check, nil
-	}
-	created := z.newGuard()
-	if _, err := z.cancel(ctx, created.Path, true); err != nil {
+// guard returns the session's guard, which it creates if there is none.
+func (z ZooKeeper) guard(ctx context.Context, key guardKey) (*guard, error) {
+	return ask(ctx, z.Client, func() (*guard, error) {
+		entry, _ := guards.LoadOrStore(key, new(guard))
+		g := entry.(*guard)
+		g.once.Do(func() {
+			if g.check, g.err = z.createGuard(key); g.err != nil {
+				guards.CompareAndDelete(key, g)
+			}
+		})
+		return g, g.err
+	})
+}
+
+func (z ZooKeeper) createGuard(key guardKey) (*zk.CheckVersionRequest, error) {
+	check := z.newGuard()
+	if _, err := z.cancel(context.Background(), check.Path, true); err != nil {
 		return nil, err
 	} else if z.Client.SessionID() != key.session { // the node may belong to the next session
-		z.deleteSoon(created.Path)
+		z.deleteSoon(check.Path)
 		return nil, zk.ErrSessionExpired
-	}
-	check, hasRival := guards.LoadOrStore(key, created)
-	if hasRival {
-		z.deleteSoon(created.Path)
 	}
 	for each := range guards.Range {
 		if old := each.(guardKey); isClosed(old.quit) || old.quit == key.quit && old.session != key.session {

@@ -163,7 +163,7 @@ func (w *write) multi(ctx context.Context) ([]zk.MultiResponse, error) {
 		return nil, call.Unsent(err)
 	}
 	// The guard comes first, so that a former leader gets no error about its successor's nodes.
-	results, err := w.commit(ctx, guard, receipt)
+	results, err := w.commit(ctx, guard.check, receipt)
 	if len(results) == 0 {
 		return nil, err
 	} else if results[0].Error == zk.ErrNoNode {

@@ -265,9 +265,11 @@ func TestAQueuedWriteSparesASuccessor(t *testing.T) {
 		calls.Go(func() { failsWith(t, z.Delete(ctx, "/paused", -1), zk.ErrSessionExpired) })
 		calls.Go(func() { failsWith(t, Err(z.Set(ctx, "/paused", nil, 1)), zk.ErrSessionExpired) })
 	}
-	eventually(t, func() bool { return reflect.ValueOf(conn).Elem().FieldByName("sendChan").Len() >= 4 })
+	queue := reflect.ValueOf(conn).Elem().FieldByName("sendChan")
+	eventually(t, func() bool { return queue.Len() >= 3 })
 	successor := session(t, address).Client
 	eventually(t, func() bool { return Err(successor.Create("/paused", nil, zk.FlagEphemeral, all)) == nil })
+	Equal(t, queue.Len(), 3) // two writes, and one guard for the other two
 	close(resume)
 	calls.Wait()
 	Equal(t, z.Delete(ctx, "/paused", 0), nil) // the node is intact, and the new session can write
