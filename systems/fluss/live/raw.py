@@ -7,6 +7,7 @@ import struct
 import protocol
 import scenario
 from clients import as_reported, sent_once
+from process import until
 from protocol import body, checksummed, fields, message, request
 
 ALL = -1  # the acks setting
@@ -163,10 +164,15 @@ def lake(stage):
     tiered = "fluss.tiered", 1, "table.datalake.enabled", "true"
     stage.create(*tiered)
     heartbeat = message(message(stage.fluss.table_id("fluss.tiered"), 0, 99))
-    response = body(
-        request(stage.fluss.coordinator.port, protocol.LAKE_TIERING_HEARTBEAT, heartbeat)
-    )
-    failure("a heartbeat of a superseded tiering job", "item_1", fields(response[3])[2])
+
+    def rejection():
+        response = request(stage.fluss.coordinator.port, protocol.LAKE_TIERING_HEARTBEAT, heartbeat)
+        item = fields(body(response)[3])[2]
+        return scenario.decode("fluss", "item_1", item).code.name != "TABLE_NOT_EXIST" and item
+
+    # The coordinator elects a table's leaders before it registers the table for tiering.
+    item = until("the table is registered for tiering", rejection)
+    failure("a heartbeat of a superseded tiering job", "item_1", item)
     stage.python.do("main", "drop_table", "fluss.tiered")
     stage.refused("create a table that remains in the lake", "create_table", *tiered)
 
