@@ -56,6 +56,7 @@ pub(crate) fn jetstream(err_code: i32, description: &str) -> bool {
         10005 => {
             description == "no replacement peer connected"
                 || description == "no suitable peers for placement"
+                || description == "no suitable peers for placement, miscellaneous issue"
                 || description.starts_with("no suitable peers for placement, peer offline")
         }
         0 | 10041 => matches!(

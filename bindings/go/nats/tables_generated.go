@@ -71,6 +71,7 @@ var jetstreamTable = &table.Domain{
 		{Native: 10005, Context: 3, Verdict: 0x405660b, Name: "JSClusterNoPeersErrF", Message: "the preferred server is not in the group; check the server name"},
 		{Native: 10005, Context: 4, Verdict: 0x405621a, Name: "JSClusterNoPeersErrF", Message: "a peer required by the placement is offline; wait for it, or add peers"},
 		{Native: 10005, Context: 5, Verdict: 0x405621a, Name: "JSClusterNoPeersErrF", Message: "the cluster is still forming, or has too few servers for the replica count; wait, and if the error persists, add servers or lower the replica count"},
+		{Native: 10005, Context: 6, Verdict: 0x405621a, Name: "JSClusterNoPeersErrF", Message: "a server has not rejoined since the cluster restarted, or has reached `max_ha_assets`; wait, and if the error persists, start the missing server or raise that limit"},
 		{Native: 10006, Context: 0, Verdict: 0x39707, Name: "JSClusterNotActiveErr", Message: "the operation requires a cluster, but the server is standalone; run the server as part of a cluster"},
 		{Native: 10007, Context: 0, Verdict: 0x56315, Name: "JSClusterNotAssignedErr", Message: "this stream or consumer is not assigned to the responding server; verify any write on the current leader"},
 		{Native: 10008, Context: 0, Verdict: 0x56317, Name: "JSClusterNotAvailErr", Message: "the cluster, stream or consumer has no leader; wait for the election, then verify any write before retrying"},
@@ -346,6 +347,7 @@ var jetstreamTable = &table.Domain{
 	},
 	Rules: []table.Rule{
 		{Native: 10041, Context: 5, Parts: []string{"raft: stepdown requires at most one preferred new leader"}},
+		{Native: 10005, Context: 6, Parts: []string{"no suitable peers for placement, miscellaneous issue"}},
 		{Native: 10005, Context: 4, Parts: []string{"no suitable peers for placement, peer offline", ""}},
 		{Native: 10051, Context: 1, Parts: []string{"account name can not contain path separators"}},
 		{Native: 10049, Context: 1, Parts: []string{"subjects overlap with an existing stream"}},

@@ -8,7 +8,7 @@ pub(crate) const WITH_ROW: u16 = 257;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 258;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 375, 447, 574, 599, 641, 897, 950, 1003, 1042, 1117, 1138, 1238, 1287, 1321, 1346, 1452, 1762, 1783, 1803, 1884, 1920, 2128, 2423, 2423, 2423, 2423, 2741, 2846, 2912, 2955, 2977, 3003, 3232, 3308, 3413, 3445, 3509, 3518, 3592, 3592, 3592, 3826, 3841, 3841, 3858];
+pub(crate) static FIRST_ROWS: [u16; 47] = [266, 266, 375, 447, 574, 599, 641, 898, 951, 1004, 1043, 1118, 1139, 1239, 1288, 1322, 1347, 1453, 1763, 1784, 1804, 1885, 1921, 2129, 2424, 2424, 2424, 2424, 2742, 2847, 2913, 2956, 2978, 3004, 3233, 3309, 3414, 3446, 3510, 3519, 3593, 3593, 3593, 3827, 3842, 3842, 3859];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -657,6 +657,7 @@ nats:40 NATS_MAX_STATUS_VALUE|\
 jetstream:10002 JSAccountResourcesExceededErr|\
 jetstream:10003 JSBadRequestErr|\
 jetstream:10004 JSClusterIncompleteErr|\
+jetstream:10005 JSClusterNoPeersErrF|\
 jetstream:10005 JSClusterNoPeersErrF|\
 jetstream:10005 JSClusterNoPeersErrF|\
 jetstream:10005 JSClusterNoPeersErrF|\

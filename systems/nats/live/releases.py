@@ -139,18 +139,18 @@ def await_cluster():
     await_with_restarts("every server has joined the cluster", is_healthy, servers.PORTS)
 
 
-def form_cluster():
+def form_cluster(stream, expects_no_peers):
     """Creates a stream with three replicas while one server has yet to start."""
 
     async def create():
         nc = await servers.connect()
         js = derrno.JetStream(nc, patience, on_retry=lambda failed: seen.add(failed.status.name))
-        await js.add_stream(name="early", num_replicas=len(servers.PORTS))
+        await js.add_stream(name=stream, num_replicas=len(servers.PORTS))
         await nc.close()
 
     def was_refused():
         return creation.done() or (
-            "JSClusterNoPeersErrF" in seen if REPORTS_NO_PEERS else bool(seen)
+            "JSClusterNoPeersErrF" in seen if expects_no_peers else bool(seen)
         )
 
     *early, late = servers.PORTS
@@ -384,7 +384,12 @@ def main():
         assert commands, f"no client is written in {options.language}"
         servers.launch(home, *(process.free_port() for _ in range(6)))
         try:
-            form_cluster()
+            form_cluster("first_start", expects_no_peers=REPORTS_NO_PEERS)
+            for server in servers.SERVERS.values():
+                server.end()
+            for server in servers.SERVERS.values():
+                server.start()
+            form_cluster("restart", expects_no_peers=True)
             for name, check in checks.items():
                 if options.check in ("all", name):
                     check(commands)

@@ -60,6 +60,7 @@ fn wrapper_code_is_refined_by_the_text_of_its_cause() {
         (400, 10005, r#"preferred server \"n1\" is already leader"#, Kind::ALREADY_EXISTS),
         (400, 10005, r#"preferred server \"n9\" not known"#, Kind::NOT_FOUND),
         (400, 10005, "no suitable peers for placement, tags not matched ['ssd']", Kind::EXHAUSTED),
+        (400, 10005, "no suitable peers for placement, miscellaneous issue, tags not matched ['ssd']", Kind::EXHAUSTED),
         (500, 10041, "raft: cannot remove the last peer", Kind::FAILED_PRECONDITION),
         (500, 10049, "subjects overlap with an existing stream", Kind::ALREADY_EXISTS),
         (500, 10051, "sealed stream", Kind::READ_ONLY),
@@ -146,18 +147,14 @@ fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
         refused(single_replica, Kind::CONFLICT, Advice::REDO);
     }
     in_doubt(response(429, 10167, "too many requests"), Kind::THROTTLED);
-    in_doubt(
-        response(400, 10005, "no suitable peers for placement"),
-        Kind::UNAVAILABLE,
-    );
-    in_doubt(
-        response(400, 10005, "no replacement peer connected"),
-        Kind::UNAVAILABLE,
-    );
-    in_doubt(
-        response(400, 10005, "no suitable peers for placement, peer offline"),
-        Kind::UNAVAILABLE,
-    );
+    for text in [
+        "no replacement peer connected",
+        "no suitable peers for placement",
+        "no suitable peers for placement, miscellaneous issue",
+        "no suitable peers for placement, peer offline",
+    ] {
+        in_doubt(response(400, 10005, text), Kind::UNAVAILABLE);
+    }
 }
 
 #[test]

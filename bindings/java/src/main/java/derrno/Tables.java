@@ -534,6 +534,7 @@ final class Tables {
         t.row(10005, 3, 0x405660b, "JSClusterNoPeersErrF", "the preferred server is not in the group; check the server name");
         t.row(10005, 4, 0x405621a, "JSClusterNoPeersErrF", "a peer required by the placement is offline; wait for it, or add peers");
         t.row(10005, 5, 0x405621a, "JSClusterNoPeersErrF", "the cluster is still forming, or has too few servers for the replica count; wait, and if the error persists, add servers or lower the replica count");
+        t.row(10005, 6, 0x405621a, "JSClusterNoPeersErrF", "a server has not rejoined since the cluster restarted, or has reached `max_ha_assets`; wait, and if the error persists, start the missing server or raise that limit");
         t.row(10006, 0, 0x39707, "JSClusterNotActiveErr", "the operation requires a cluster, but the server is standalone; run the server as part of a cluster");
         t.row(10007, 0, 0x56315, "JSClusterNotAssignedErr", "this stream or consumer is not assigned to the responding server; verify any write on the current leader");
         t.row(10008, 0, 0x56317, "JSClusterNotAvailErr", "the cluster, stream or consumer has no leader; wait for the election, then verify any write before retrying");
@@ -782,6 +783,7 @@ final class Tables {
         t.row(10227, 0, 0x39602, "JSMessageSourceHdrNotAllowedErr", "the message has a header reserved for sources; remove the header");
         t.row(10228, 0, 0x3b825, "JSSourceConsumerFlowControlStalledErr", "flow control replies are not reaching the consumer of a source or mirror; the stream exists, so check the route to its origin");
         t.wording(10041, 5, "raft: stepdown requires at most one preferred new leader");
+        t.wording(10005, 6, "no suitable peers for placement, miscellaneous issue");
         t.wording(10005, 4, "no suitable peers for placement, peer offline", "");
         t.wording(10051, 1, "account name can not contain path separators");
         t.wording(10049, 1, "subjects overlap with an existing stream");
