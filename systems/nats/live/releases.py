@@ -387,7 +387,7 @@ def main():
             form_cluster("first_start", expects_no_peers=REPORTS_NO_PEERS)
             for server in servers.SERVERS.values():
                 server.end()
-            for server in servers.SERVERS.values():
+            for server in list(servers.SERVERS.values())[:-1]:  # the last one is late
                 server.start()
             form_cluster("restart", expects_no_peers=True)
             for name, check in checks.items():
