@@ -53,7 +53,8 @@ FOOT = f"""
   deadline is 30 s, or 180 s for the longest restart.
 - **Contention**: the worst latency of 8 workers that increment one row at `SERIALIZABLE`.
 - **Overload**: the throughput of 256 threads, relative to retrying at once. Each PostgreSQL query
-  takes 100 ms, and fails at random with `insufficient_resources`.
+  takes 100 ms, and fails at random with `insufficient_resources`. A pause cannot make these queries
+  faster, so a figure above 100% is noise from the machine's load.
 - **Demo**: the median stall in `make demo`. Its second column is the careful loop by hand."""
 
 
