@@ -13,6 +13,7 @@ from pathlib import Path
 
 SYSTEMS = Path(__file__).parent.parent / "systems"
 LOGS = ["dqlite", "fluss", "nats", "zookeeper"]
+MIN_LOG_BYTES = 1000  # repeating a few lines would not measure a real log
 LINES = {
     "a client error": "KeeperErrorCode = ConnectionLoss for /app/lock",
     "a server warning": "[WRN] Healthcheck failed: JetStream is not current with the meta leader",
@@ -76,7 +77,7 @@ def real_logs(directory):
     for system in LOGS:
         texts = (path.read_bytes() for path in paths if system in str(path.relative_to(directory)))
         log = b"".join(text for text in texts if b"\0" not in text)
-        if log:
+        if len(log) >= MIN_LOG_BYTES:
             yield system, log
 
 
