@@ -1,4 +1,7 @@
 // Package call has what the ready-made calls share.
+//
+// The modules derrnonats and derrnozk import it, and a build can combine them with any newer version
+// of this module. Its exported API is therefore frozen like a public one: it may only grow.
 package call
 
 import (
