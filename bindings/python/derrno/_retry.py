@@ -457,7 +457,7 @@ class _Run:
     inner_doubt = False  # a nested loop ended in doubt, which the engine ignores for a read
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
     stop: Stop | None = None
-    cancellations = 0  # the number to ignore; the request may be the cleanup of a cancelled task
+    cancellations = 0  # those that were pending before the attempt, as in a task's cleanup
     is_task_cancelled = False
 
     def __init__(
@@ -516,7 +516,7 @@ class _Run:
                 return self.abandon()
 
     async def __aiter__(self) -> AsyncIterator[Attempt]:
-        self.is_async, self.cancellations = True, _cancellations()
+        self.is_async = True
         while attempt := await self.next():
             try:
                 yield attempt
@@ -544,15 +544,16 @@ class _Run:
         return bool(self.failed and is_closed and is_closed())
 
     def notice_cancellation(self, chain: list[BaseException]) -> None:
-        """Ends the request if its task has been cancelled, which nats-py can hide. An attempt's own
-        `asyncio.timeout` has withdrawn its cancellation by now.
+        """Ends the request if nats-py has hidden a cancellation of its task.
+
+        Many libraries cancel their own task and never withdraw that. The count alone is therefore
+        evidence only in a ready-made call, whose attempts run nothing but nats-py.
         """
-        if self.is_async and (count := _cancellations()) > self.cancellations:
-            # Older timeout libraries do not withdraw theirs, nor does a TaskGroup before 3.13.
+        if self.is_async and _cancellations() > self.cancellations:
             names = [type(error).__name__ for error in chain]
-            is_timeout = names[:2] == ["TimeoutError", "CancelledError"]
-            is_internal = is_timeout or "ExceptionGroup" in names
-            self.cancellations, self.is_task_cancelled = count, not is_internal
+            is_replaced = ("TooManyStalledMsgsError", "CancelledError") in zip(names, names[1:])
+            is_ready_made = self.options._is_closed is not None
+            self.is_task_cancelled = is_replaced or is_ready_made
 
     async def next(self) -> Attempt | None:
         """Returns the next attempt, or None if the request has finished."""
@@ -583,7 +584,7 @@ class _Run:
                     except Exception as error:
                         self.report(attempt, error, unsent=True)
                     else:
-                        self.attempt = attempt
+                        self.attempt, self.cancellations = attempt, _cancellations()
                         return attempt
         except Stop as stop:
             request.cancel()

@@ -41,6 +41,13 @@ def after_next(client, method, then=None, delivers=True):
     setattr(client, method, call)
 
 
+async def swallow_cancellation():
+    """Leaves a cancellation pending, as nats-py does in a flush, and anyio 3 when it connects."""
+    asyncio.current_task().cancel()
+    with contextlib.suppress(asyncio.CancelledError):
+        await asyncio.Future()
+
+
 class Wrappers(unittest.IsolatedAsyncioTestCase):
     async def asyncSetUp(self):
         self.nc, self.name = await servers.connect(), f"test{next(NAMES)}"
@@ -100,14 +107,20 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
             self.assertEqual(await self.stored(), before + 2)
 
     async def test_a_swallowed_cancellation_ends_the_call(self):
-        async def swallow():  # as nats-py does while it waits for a flush
-            asyncio.current_task().cancel()
-            with contextlib.suppress(asyncio.CancelledError):
-                await asyncio.Future()
-
-        after_next(self.js.client, "publish", swallow, delivers=False)
+        after_next(self.js.client, "publish", swallow_cancellation, delivers=False)
         doubt = await self.raised(InDoubt, asyncio.create_task(self.js.publish(self.name)))
         self.assertEqual((doubt.stop_reason, await self.stored()), ("cancelled", 0))
+
+    async def test_a_callback_that_cancels_its_own_task_does_not_end_the_call(self):
+        async def on_retry(attempt):
+            await swallow_cancellation()
+            if attempt.number == 1:
+                after_next(js.client, "publish", delivers=False)
+
+        js = self.wrapper(on_retry=on_retry)
+        after_next(js.client, "publish", delivers=False)
+        await asyncio.create_task(js.publish(self.name))
+        self.assertEqual(await self.stored(), 1)
 
     async def test_a_failed_task_group_is_not_a_cancellation(self):
         after_next(self.rival, "status")

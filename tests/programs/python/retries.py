@@ -297,6 +297,26 @@ class Async(Blocking):
 
     test_may_retry_and_the_exception_agree_with_the_loop_for_every_verdict = None  # slow
 
+    def test_a_library_that_cancels_its_own_task_does_not_end_the_request(self):
+        async def send(is_handled):
+            asyncio.current_task().cancel()  # as in anyio 3 and grpclib, this is never withdrawn
+            try:
+                await asyncio.Future()
+            except asyncio.CancelledError:
+                if not is_handled:
+                    return reply()
+            return reply()
+
+        async def loop(is_handled):
+            async for attempt in read:
+                with attempt:
+                    return await send(is_handled)
+
+        read = retry(30, "read", classify_with=classify)
+        for call, is_handled in itertools.product((read(send), loop), (False, True)):
+            reply = script(BUSY, LOST, "done")
+            self.assertEqual(self.runner.run(call(is_handled)), "done")
+
 
 class Usage(unittest.TestCase):
     def test_invalid_options_are_named(self):
