@@ -35,22 +35,29 @@ class Analysis(NamedTuple):
 
 
 def analyze(
-    error: BaseException, facts: int, outer: BaseException | None = None, is_labeled: bool = False
+    error: BaseException,
+    facts: int,
+    outer: BaseException | None = None,
+    is_labeled: bool = False,
+    seen: tuple[int, ...] = (),
 ) -> Analysis:
     """Analyzes an exception, given the bits of some `facts`.
 
     `outer` was being handled before the call began, and is ignored. `is_labeled` says that an
     exception with a `derrno_status` has replaced this one, so that it counts as doubt even if it is
-    not recognized.
+    not recognized. `seen` has the IDs of the exceptions through which this one was reached.
     """
     if wraps_doubt(error):
         return Analysis(unknown(f"a retry loop has already stopped in doubt ({error})"), UNKNOWN)
     trace = Trace(error)
+    if id(error) in seen:  # A cycle ends here. Skipping the exception would lose its own doubt.
+        trace.causes = trace.replaced = []
+    seen = *seen, id(error)
     facts |= _revealed(trace, facts)
     status = read(error, trace.marks, facts)
     if status is not None and status.domain:
         status = status._with(facts)
-        hidden = _hidden_doubt(trace, status, facts, outer)
+        hidden = _hidden_doubt(trace, status, facts, outer, seen)
         return Analysis(_keeping(status, hidden), status._risk | hidden)
 
     # An exception that is not recognized stands for its causes.
@@ -59,7 +66,7 @@ def analyze(
         facts, doubt = facts | SEVERAL_STEPS, EARLIER_STEP
     if getattr(getattr(error, "last_attempt", None), "attempt_number", 1) > 1:  # tenacity
         facts |= RESENT
-    inner = [analyze(e, facts, outer, is_labeled) for e in trace.replaced if e is not outer]
+    inner = [analyze(e, facts, outer, is_labeled, seen) for e in trace.replaced if e is not outer]
     for each in inner:
         doubt |= each.doubt
     if status is None and trace.causes and inner:
@@ -97,18 +104,22 @@ def _revealed(trace: Trace, known: int) -> int:
     return facts
 
 
-def _hidden_doubt(trace: Trace, status: Status, facts: int, outer: BaseException | None) -> int:
+def _hidden_doubt(
+    trace: Trace, status: Status, facts: int, outer: BaseException | None, seen: tuple[int, ...]
+) -> int:
     """Returns the doubt of the exceptions that a recognized one has replaced."""
     is_label = hasattr(trace.error, "derrno_status")
     doubt = EARLIER_STEP if trace.is_group else 0
     if trace.marks & KEY_CREATION:
         for earlier in contexts(trace.error, outer)[1:]:
-            if type(earlier).__name__ == "KeyWrongLastSequenceError":
-                doubt |= analyze(earlier, facts, outer).doubt
+            if type(earlier).__name__ == "KeyWrongLastSequenceError" and id(earlier) not in seen:
+                doubt |= analyze(earlier, facts, outer, seen=seen).doubt
     if is_label or not trace.marks & RAISED_BY_CLIENT:
         for earlier in trace.replaced:
             if earlier is not outer:
-                doubt |= analyze(earlier, facts | status._facts & ~READ, outer, is_label).doubt
+                doubt |= analyze(
+                    earlier, facts | status._facts & ~READ, outer, is_label, seen
+                ).doubt
     return doubt
 
 

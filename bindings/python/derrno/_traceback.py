@@ -56,9 +56,10 @@ def causes_of(error: Any) -> list[BaseException]:
 
 def contexts(error: BaseException, outer: BaseException | None) -> list[BaseException]:
     """Returns the exception and those that led to it, back to but excluding `outer`."""
-    chain = [error]
-    while (context := chain[-1].__context__) is not None and context not in (outer, *chain):
+    chain, seen = [error], {id(outer), id(error)}  # The `==` of nats-py's exceptions can raise.
+    while (context := chain[-1].__context__) is not None and id(context) not in seen:
         chain.append(context)
+        seen.add(id(context))
     return chain
 
 

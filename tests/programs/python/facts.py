@@ -317,10 +317,56 @@ class Wrapping(unittest.TestCase):
             write = retry(9, "single_write", not_applied=Exception)(throw)
             self.assertRaises(InDoubt, write, error)
 
-    def test_a_cycle_is_unknown(self):
-        error = KeyError()
-        error.__cause__ = wrap(error)
-        self.assertRaises(InDoubt, retry(9, "single_write")(throw), error)
+
+def unwrap(*members):
+    """Raises the first member of a group, which makes the group its context."""
+    try:
+        raise ExceptionGroup("tasks", members)
+    except ExceptionGroup as group:
+        raise group.exceptions[0]
+
+
+def each_causes_the_other(error):
+    error.__cause__ = wrap(error)
+    return error
+
+
+class Cycles(unittest.TestCase):
+    def test_an_unwrapped_member_keeps_its_code_and_the_doubt_of_its_group(self):
+        def send(kind):
+            return next(replies) or unwrap(kind())
+
+        for kind in TimeoutError, Own:
+            status = from_error(raised(lambda: unwrap(kind())))
+            self.assertEqual((status.kind, status.in_doubt), (from_error(kind()).kind, True))
+            for options in {}, {"classify_with": lambda error: Own.derrno_status}:
+                replies, options = iter([None, "done", None]), options | {"sleep": lambda _: None}
+                self.assertEqual(retry(9, "read", **options)(send)(kind), "done")
+                self.assertRaises(InDoubt, retry(9, "single_write", **options)(send), kind)
+
+    def test_an_unknown_error_stays_unknown(self):
+        member = KeyError()
+        member.__cause__ = ExceptionGroup("tasks", [member, Own()])
+        for error in each_causes_the_other(KeyError()), member:
+            self.assertIn("KeyError", from_error(error).note)
+            self.assertRaises(InDoubt, retry(9, "single_write")(throw), error)
+            status = from_error(wrap(error, Own))
+            self.assertEqual((status, status.in_doubt), (Own.derrno_status, True))
+
+    def test_only_the_doubt_within_a_cycle_is_added(self):
+        lost = kazoo.exceptions.ConnectionLoss
+        for kind, in_doubt in (Own, False), (lost, True):
+            status = from_error(wrap(each_causes_the_other(kind()), Own))
+            self.assertEqual((status, status.in_doubt), (Own.derrno_status, in_doubt))
+
+    def test_the_conflicts_of_a_key_creation(self):
+        js = mock.AsyncMock()
+        js.publish.side_effect = nats.js.errors.BadRequestError(code=400, err_code=10071)
+        js.get_msg.return_value = nats.js.api.RawStreamMsg(subject="$KV.b.key", seq=1)
+        bucket = nats.js.kv.KeyValue("b", "KV_b", "$KV.b.", js, False)
+        first, second = (raised(lambda: bucket.create("key", b"value")) for _ in range(2))
+        first.__context__, second.__context__ = second, first
+        self.assertEqual((from_error(first).kind, from_error(first).in_doubt), ("conflict", True))
 
 
 class Timers(unittest.TestCase):
