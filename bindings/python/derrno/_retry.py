@@ -457,7 +457,7 @@ class _Run:
     inner_doubt = False  # a nested loop ended in doubt, which the engine ignores for a read
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
     stop: Stop | None = None
-    cancellations = 0  # those that were pending before the attempt, as in a task's cleanup
+    cancellations = 0  # those that predate the attempt, which may be a cancelled task's cleanup
     is_task_cancelled = False
 
     def __init__(
@@ -547,12 +547,12 @@ class _Run:
         """Ends the request if nats-py has hidden a cancellation of its task.
 
         Many libraries cancel their own task and never withdraw that. The count alone is therefore
-        evidence only in a ready-made call, whose attempts run nothing but nats-py.
+        evidence only in a ready-made call, whose attempts call only nats-py.
         """
         if self.is_async and _cancellations() > self.cancellations:
             names = [type(error).__name__ for error in chain]
             is_replaced = ("TooManyStalledMsgsError", "CancelledError") in zip(names, names[1:])
-            is_ready_made = self.options._is_closed is not None
+            is_ready_made = self.options._is_closed is not None  # only the wrappers set it
             self.is_task_cancelled = is_replaced or is_ready_made
 
     async def next(self) -> Attempt | None:
