@@ -34,30 +34,42 @@ class Analysis(NamedTuple):
     doubt: int
 
 
+# Raising an exception again closes the cycle, and overwrites the context that it had before.
+_CYCLE = Analysis(unknown("the exception is among its own causes"), UNKNOWN)
+_Memo = dict[tuple[int, int, bool], Analysis]
+
+
 def analyze(
     error: BaseException,
     facts: int,
     outer: BaseException | None = None,
     is_labeled: bool = False,
-    seen: tuple[int, ...] = (),
+    memo: _Memo | None = None,
 ) -> Analysis:
     """Analyzes an exception, given the bits of some `facts`.
 
     `outer` was being handled before the call began, and is ignored. `is_labeled` says that an
     exception with a `derrno_status` has replaced this one, so that it counts as doubt even if it is
-    not recognized. `seen` has the IDs of the exceptions through which this one was reached.
+    not recognized. `memo` has the results of the current walk, so that it ends on a cycle.
     """
+    memo, key = memo or {}, (id(error), facts, is_labeled)
+    if key not in memo:
+        memo[key] = _CYCLE
+        memo[key] = _analyze(error, facts, outer, is_labeled, memo)
+    return memo[key]
+
+
+def _analyze(
+    error: BaseException, facts: int, outer: BaseException | None, is_labeled: bool, memo: _Memo
+) -> Analysis:
     if wraps_doubt(error):
         return Analysis(unknown(f"a retry loop has already stopped in doubt ({error})"), UNKNOWN)
     trace = Trace(error)
-    if id(error) in seen:  # A cycle ends here. Skipping the exception would lose its own doubt.
-        trace.causes = trace.replaced = []
-    seen = *seen, id(error)
     facts |= _revealed(trace, facts)
     status = read(error, trace.marks, facts)
     if status is not None and status.domain:
         status = status._with(facts)
-        hidden = _hidden_doubt(trace, status, facts, outer, seen)
+        hidden = _hidden_doubt(trace, status, facts, outer, memo)
         return Analysis(_keeping(status, hidden), status._risk | hidden)
 
     # An exception that is not recognized stands for its causes.
@@ -66,7 +78,7 @@ def analyze(
         facts, doubt = facts | SEVERAL_STEPS, EARLIER_STEP
     if getattr(getattr(error, "last_attempt", None), "attempt_number", 1) > 1:  # tenacity
         facts |= RESENT
-    inner = [analyze(e, facts, outer, is_labeled, seen) for e in trace.replaced if e is not outer]
+    inner = [analyze(e, facts, outer, is_labeled, memo) for e in trace.replaced if e is not outer]
     for each in inner:
         doubt |= each.doubt
     if status is None and trace.causes and inner:
@@ -85,12 +97,16 @@ def reclassified(error: BaseException, status: Status, facts: int) -> Status:
     return _keeping(status, analyze(error, facts | status._facts & ~READ).doubt)
 
 
-def wraps_doubt(error: BaseException, seen: tuple[int, ...] = ()) -> bool:
+def wraps_doubt(error: BaseException) -> bool:
     """Returns whether the exception is an `InDoubt`, or is caused by one."""
-    if isinstance(error, LoopInDoubt):
-        return True
-    causes = () if id(error) in seen else causes_of(error)
-    return any(wraps_doubt(cause, (*seen, id(error))) for cause in causes)
+    pending, seen = [error], set()
+    while pending:
+        if isinstance(error := pending.pop(), LoopInDoubt):
+            return True
+        if id(error) not in seen:
+            seen.add(id(error))
+            pending += causes_of(error)
+    return False
 
 
 def _revealed(trace: Trace, known: int) -> int:
@@ -105,20 +121,20 @@ def _revealed(trace: Trace, known: int) -> int:
 
 
 def _hidden_doubt(
-    trace: Trace, status: Status, facts: int, outer: BaseException | None, seen: tuple[int, ...]
+    trace: Trace, status: Status, facts: int, outer: BaseException | None, memo: _Memo
 ) -> int:
     """Returns the doubt of the exceptions that a recognized one has replaced."""
     is_label = hasattr(trace.error, "derrno_status")
     doubt = EARLIER_STEP if trace.is_group else 0
     if trace.marks & KEY_CREATION:
         for earlier in contexts(trace.error, outer)[1:]:
-            if type(earlier).__name__ == "KeyWrongLastSequenceError" and id(earlier) not in seen:
-                doubt |= analyze(earlier, facts, outer, seen=seen).doubt
+            if type(earlier).__name__ == "KeyWrongLastSequenceError":
+                doubt |= analyze(earlier, facts, outer, False, memo).doubt
     if is_label or not trace.marks & RAISED_BY_CLIENT:
         for earlier in trace.replaced:
             if earlier is not outer:
                 doubt |= analyze(
-                    earlier, facts | status._facts & ~READ, outer, is_label, seen
+                    earlier, facts | status._facts & ~READ, outer, is_label, memo
                 ).doubt
     return doubt
 

@@ -348,16 +348,31 @@ class Cycles(unittest.TestCase):
         member = KeyError()
         member.__cause__ = ExceptionGroup("tasks", [member, Own()])
         for error in each_causes_the_other(KeyError()), member:
-            self.assertIn("KeyError", from_error(error).note)
+            self.assertTrue(from_error(error).unlisted)
             self.assertRaises(InDoubt, retry(9, "single_write")(throw), error)
             status = from_error(wrap(error, Own))
             self.assertEqual((status, status.in_doubt), (Own.derrno_status, True))
 
-    def test_only_the_doubt_within_a_cycle_is_added(self):
-        lost = kazoo.exceptions.ConnectionLoss
-        for kind, in_doubt in (Own, False), (lost, True):
-            status = from_error(wrap(each_causes_the_other(kind()), Own))
-            self.assertEqual((status, status.in_doubt), (Own.derrno_status, in_doubt))
+    def test_an_unwrapped_cause_keeps_the_doubt_of_its_overwritten_context(self):
+        def send():
+            error = Own()
+            error.__context__ = TimeoutError()
+            try:
+                raise wrap(error)
+            except RuntimeError as wrapper:
+                raise wrapper.__cause__
+
+        doubt = raised(retry(0, "single_write")(send))
+        self.assertEqual((type(doubt), doubt.status), (InDoubt, Own.derrno_status))
+
+    def test_a_walk_does_not_try_every_path(self):
+        members = [TimeoutError() for _ in range(30)]
+        for member in members:
+            member.__cause__ = ExceptionGroup("tasks", members)
+        self.assertEqual(from_error(members[0]).kind, "timeout")
+
+    def test_a_shared_member_is_not_a_cycle(self):
+        self.assertEqual(from_error(ExceptionGroup("tasks", [Own()] * 2)), Own.derrno_status)
 
     def test_the_conflicts_of_a_key_creation(self):
         js = mock.AsyncMock()
