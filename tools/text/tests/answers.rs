@@ -344,6 +344,52 @@ fn a_platforms_cause_is_certain_only_if_the_line_shows_the_platform() {
     );
 }
 
+/// Returns a line as libzookeeper logs it for a failed connection.
+fn socket_error(code: i32, errno: &str, message: &str) -> String {
+    format!(
+        "ZOO_ERROR@handle_socket_error_msg@2528: Socket [127.0.0.1:2181] \
+         zk retcode={code}, errno={errno}: {message}"
+    )
+}
+
+#[test]
+fn an_errno_that_libzookeeper_makes_up_is_not_reported() {
+    const CLOSED: &str = "failed while receiving a server response";
+    const EXPIRED: &str = "sessionId=0x100 has expired.";
+    const OUT_OF_ORDER: &str = "unexpected server response: expected 0x1, but received 0x2";
+    let java = "ClientCnxn$EndOfStreamException: Unable to read additional data from server \
+                sessionid 0x1, likely server has closed socket";
+    for (native, errno, message) in [
+        (-4, "112(Host is down)", CLOSED),
+        (-4, "64(Host is down)", CLOSED),
+        (-4, "32(Broken pipe)", CLOSED),
+        (-112, "116(Stale file handle)", EXPIRED),
+        (-112, "70(Stale NFS file handle)", EXPIRED),
+        (-112, "19(No such device)", EXPIRED),
+        (-2, "2(No such file or directory)", OUT_OF_ORDER),
+    ] {
+        let line = socket_error(native, errno, message);
+        let found = Recognizer::shared().recognize(line.as_bytes());
+        let codes: Vec<_> = found.iter().map(|finding| finding.code()).collect();
+        assert_eq!(
+            codes,
+            [Some(Status::new(Domain::ZOOKEEPER, native))],
+            "{line}"
+        );
+        let shown = answer(&line).1;
+        assert_eq!(shown.cause, None, "{line}");
+        if message == CLOSED {
+            assert_eq!(shown.candidates, answer(java).1.candidates, "{line}");
+        }
+    }
+    // This errno comes from the operating system.
+    let line = socket_error(-4, "64(Host is down)", "connect() call failed");
+    assert!(answer(&line).1.cause.is_some());
+
+    let line = "ZOO_ERROR@resolve_hosts@949: getaddrinfo: No such file or directory";
+    assert_eq!(answer(line).0, None);
+}
+
 #[test]
 fn a_failure_to_load_the_database_is_not_a_lost_connection() {
     let line = "FATAL [main:QuorumPeer@400] - Unable to load database on disk \n\
