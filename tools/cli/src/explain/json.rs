@@ -1,7 +1,7 @@
 //! The output of `derrno explain --json`. The keys are stable, and new ones are added at the end.
 
 use derrno_codes::Diagnosis;
-use derrno_text::Meaning;
+use derrno_text::{Confidence, Meaning};
 use serde_json::{Value, json};
 
 use super::Candidate;
@@ -32,6 +32,8 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
         object["evidence"] = finding.evidence.name().into();
         object["span"] = json!([finding.span.start, finding.span.end]);
         object["client"] = finding.client.map(|client| client.name()).into();
+    } else if candidate.is_guess {
+        object["confidence"] = Confidence::Possible.name().into();
     }
     let answer = candidate.answer(all, input);
     object["answer"] = answer.to_string().into();

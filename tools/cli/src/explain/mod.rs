@@ -94,6 +94,8 @@ struct Candidate {
     meaning: Meaning,
     /// The match in the log line, or `None` for a code that was requested by number or name.
     finding: Option<Finding>,
+    /// Whether only the last part of a qualified name was looked up.
+    is_guess: bool,
 }
 
 impl Candidate {
@@ -116,6 +118,9 @@ impl Candidate {
 
     /// Describes the confidence in the code, which is independent of the confidence in its cause.
     fn confidence(&self) -> String {
+        if self.is_guess {
+            return "code: possible, from the last part of the name".to_owned();
+        }
         let Some(finding) = &self.finding else {
             return String::new();
         };
@@ -244,6 +249,7 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
         let asked = |code| Candidate {
             meaning: Meaning::Status(code),
             finding: None,
+            is_guess: false,
         };
         return Ok(printed
             .into_iter()
@@ -280,7 +286,27 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     if !query.name.is_empty() && query.name.split_whitespace().nth(3).is_none() {
         return Err(wrong_name());
     }
-    Err(Failure::Unknown(full::unknown(text, before, &query)))
+    by_last_part(text).ok_or_else(|| Failure::Unknown(full::unknown(text, before, &query)))
+}
+
+/// Looks up the last part of a qualified name, such as `Code.NONODE` or `libc::EIO`.
+fn by_last_part(text: &str) -> Option<Vec<Candidate>> {
+    let is_identifier = |part: &str| {
+        part.starts_with(|c: char| !c.is_ascii_digit())
+            && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+    };
+    let path = text.replace("::", ".");
+    let (_, last) = path.rsplit_once('.')?;
+    let guess = |one: Candidate| Candidate {
+        meaning: one.meaning,
+        finding: None,
+        is_guess: true,
+    };
+    let found = path
+        .split('.')
+        .all(is_identifier)
+        .then(|| candidates(last))?;
+    Some(found.ok()?.into_iter().map(guess).collect())
 }
 
 /// Returns the findings in a line, optionally limited to one domain.
@@ -295,6 +321,7 @@ fn found(domain: Option<Domain>, text: &str) -> Vec<Candidate> {
     let candidate = |finding: Finding| Candidate {
         meaning: finding.meaning,
         finding: Some(finding),
+        is_guess: false,
     };
     recognize(quoted.as_bytes())
         .into_iter()

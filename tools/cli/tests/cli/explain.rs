@@ -31,6 +31,33 @@ fn titles(code: &str) -> Vec<String> {
 }
 
 #[test]
+fn a_qualified_name_is_a_guess_from_its_last_part() {
+    for (name, code) in [
+        ("ErrorCode.TABLE_NOT_EXIST", "fluss:7"),
+        ("ErrorCode::TABLE_NOT_EXIST", "fluss:7"),
+        ("Code.NONODE", "zookeeper:-101"),
+        ("syscall.ECONNRESET", "errno:104"),
+        ("nix::errno::Errno::EXDEV", "errno:18"),
+    ] {
+        let found = best(name);
+        assert_eq!(found["code"], best(code)["code"], "{name}");
+        assert!(found["confidence"].is_string() && found["confidence"] != "sure");
+        assert!(prints(&["explain", name]).contains("code: "), "{name}");
+    }
+    for other in [
+        "zookeper:NONODE",
+        "zookeper:Code.NONODE",
+        "10.0.0.1",
+        "v1.5",
+        ".NONODE",
+        "see Code.NONODE",
+        "Code.NO_SUCH_NAME",
+    ] {
+        assert!(fails(&["explain", other], 1).contains(other.split(':').next().unwrap()));
+    }
+}
+
+#[test]
 fn every_spelling_of_a_code_gives_the_same_answer() {
     let best = |args: &[&str]| {
         let text = prints(&[&["explain", "--full"], args].concat());
