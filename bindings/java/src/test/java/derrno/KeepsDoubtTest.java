@@ -8,6 +8,7 @@ import java.net.SocketTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Test;
@@ -130,6 +131,18 @@ class KeepsDoubtTest {
         assertEquals("done,1", outcome(same, new Failure(DUPLICATE, null)));
         assertEquals("done,2", outcome(same, new Failure(IN_PROGRESS, null)));
         assertEquals("in_doubt,1", outcome(labeling(UNAVAILABLE), new Failure(DUPLICATE, null)));
+    }
+
+    @Test
+    void aCycleKeepsTheCodeAndTheDoubt() throws Exception {
+        Exception unwrapped = new TimeoutException();
+        unwrapped.addSuppressed(new ExecutionException(unwrapped));
+        Exception caused = new TimeoutException();
+        caused.initCause(new ExecutionException(caused));
+        for (Exception error : List.of(unwrapped, caused)) {
+            assertEquals("done,2", outcome(Retry.of(Duration.ofMinutes(1), Operation.READ), error));
+            assertEquals("in_doubt,1", outcome(labeling(UNAVAILABLE), error));
+        }
     }
 
     @Test
