@@ -34,6 +34,7 @@ use crate::doubt::Facts;
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(C)]
+#[must_use]
 pub struct Status {
     domain: Domain,
     /// The result of [`context_byte`].
@@ -51,7 +52,6 @@ impl Status {
     /// domain's `from_*` adapter if it has one, because the number alone can be ambiguous. For
     /// example, a number from dqlite that looks like `SQLITE_BUSY` may be the column count of a write
     /// that was stored.
-    #[must_use]
     pub const fn new(domain: Domain, native: i32) -> Status {
         Status::from_parts(domain, 0, native)
     }
@@ -60,7 +60,6 @@ impl Status {
     ///
     /// Do not use this to rebuild a status from its [`code`](Status::code): the result lacks the
     /// context and the facts, and its verdict can be less cautious.
-    #[must_use]
     pub const fn from_code(code: Code) -> Status {
         Status::new(code.domain(), code.native())
     }
@@ -96,7 +95,6 @@ impl Status {
     }
 
     /// Returns the status with these facts added to those that it already has.
-    #[must_use]
     pub const fn with_facts(self, facts: Facts) -> Status {
         let facts = self.facts | facts.bits();
         Status { facts, ..self }
@@ -113,7 +111,6 @@ impl Status {
     ///
     /// If the context belongs to another domain, the number cannot be interpreted. It is then moved
     /// to [`Domain::NONE`], in which every number is [unlisted](crate::Verdict::is_unlisted).
-    #[must_use]
     pub const fn with_context(self, context: Context) -> Status {
         if context.domain.number() == self.domain.number() {
             self.with_context_number(context.number)
@@ -135,7 +132,6 @@ impl Status {
 /// For derrno's own crates, which handle contexts as data.
 #[doc(hidden)]
 impl Status {
-    #[must_use]
     pub const fn from_parts(domain: Domain, details: u32, native: i32) -> Status {
         Status {
             domain,
@@ -147,7 +143,6 @@ impl Status {
 
     /// The inverse of [`place`](Status::place).
     #[inline]
-    #[must_use]
     pub const fn from_place(place: u32, native: i32) -> Status {
         Status::from_parts(Domain::new(place as u8), place >> 8, native)
     }
@@ -174,7 +169,6 @@ impl Status {
     }
 
     /// Replaces the context. A number that no context of the domain can have removes it.
-    #[must_use]
     pub const fn with_context_number(self, number: u16) -> Status {
         let context = context_byte(self.domain, number);
         Status { context, ..self }
@@ -182,7 +176,6 @@ impl Status {
 
     /// Sets the context to an HTTP status from 400 to 599, and removes it for any other number.
     /// Only JetStream and Fauna have such contexts; in any other domain, this removes the context.
-    #[must_use]
     pub const fn with_http_status(self, http_status: u16) -> Status {
         self.with_context_number(match http_status {
             400..=599 => http_status,
@@ -202,7 +195,6 @@ impl Status {
         self.context
     }
 
-    #[must_use]
     pub const fn without_facts(self) -> Status {
         Status { facts: 0, ..self }
     }
@@ -280,7 +272,6 @@ impl Context {
 /// assert_eq!(verdict.effect(), Effect::MAYBE_APPLIED);
 /// assert!(verdict.may_retry(Operation::IDEMPOTENT));
 /// ```
-#[must_use]
 pub const fn no_response() -> Status {
     Status::new(Domain::ERRNO, NO_RESPONSE)
 }

@@ -177,7 +177,6 @@ pub fn may_retry<E: AnyError + ?Sized>(error: &E, operation: Operation) -> bool 
 /// Rust cannot find your own `ToStatus` types in the chain, or a client's error behind thiserror's
 /// `#[error(transparent)]`. Convert those to an [`Error`] before you wrap them. That conversion
 /// also lets the compiler check the client's version.
-#[must_use]
 pub fn from_error<E: AnyError + ?Sized>(error: &E) -> Status {
     error.classify()
 }

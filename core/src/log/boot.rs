@@ -67,7 +67,6 @@ pub enum ResetReason {
 
 impl ResetReason {
     /// Returns the code in the `boot` domain.
-    #[must_use]
     pub const fn status(self) -> Status {
         Status::new(Domain::BOOT, self as i32)
     }

@@ -28,7 +28,6 @@ impl<T: ToStatus> Wrapped for T {
 }
 
 /// Returns the status of a wrapped error, given the first two words that were logged for it.
-#[must_use]
 pub const fn wrapped_status(place: u32, native: u32) -> crate::Status {
     crate::Status::from_place(place, native as i32)
 }

@@ -359,7 +359,6 @@ impl Status {
     /// assert_eq!(error.with_text("the user wrote: MOVED 3999 127.0.0.1:6381"), error);
     /// ```
     #[inline(always)]
-    #[must_use]
     pub fn with_text(self, message: impl AsRef<[u8]>) -> Status {
         #[cfg(feature = "dqlite")]
         if self.table_domain() == Domain::DQLITE && self.context_byte() == 0 {
@@ -376,7 +375,6 @@ impl Status {
     /// Like `with_text`, but applies only the domain's text rules.
     #[doc(hidden)]
     #[inline(always)]
-    #[must_use]
     pub fn with_wording(self, message: impl AsRef<[u8]>) -> Status {
         match columns::rules(self.table_domain()) {
             Some(rules) => rules.refine(self, &message),

@@ -150,7 +150,6 @@ impl Request {
     }
 
     /// Returns the outcome that the request would have if it stopped now.
-    #[must_use]
     pub const fn outcome(&self) -> Outcome {
         match (self.phase, self.doubt()) {
             (DONE, _) => Outcome::Done,

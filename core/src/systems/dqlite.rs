@@ -37,7 +37,6 @@ const RECEIVED_FAILURE: i32 = 1;
 /// assert!(dqlite::from_node(12).is(raft::CORRUPT));
 /// assert!(dqlite::from_node(4711).verdict().is_unlisted());
 /// ```
-#[must_use]
 pub const fn from_node(rc: i32) -> Status {
     let is_raft = classify(rc).is_unlisted() && !raft::classify(rc).is_unlisted();
     Status::new(if is_raft { Domain::RAFT } else { DOMAIN }, rc)
@@ -91,7 +90,6 @@ pub const fn from_node(rc: i32) -> Status {
 /// - dqlite 1.18.2 can report "not leader" for a stored write if anything follows its semicolon.
 // Always inlined, so that `verdict()` knows the domain.
 #[inline(always)]
-#[must_use]
 pub fn from_failure(number: i32, message: impl AsRef<[u8]>) -> Status {
     let status = if may_be_count(number) || RULES.root(number).is_some() {
         from_message(number, message)
@@ -135,7 +133,6 @@ fn from_number(number: i32) -> Status {
 
 /// Like [`from_failure`], for a number that is known not to be a column count.
 #[doc(hidden)]
-#[must_use]
 pub fn from_decoded(number: i32, message: &[u8]) -> Status {
     let status = from_failure(number, message);
     if status != MISREAD {
@@ -188,7 +185,6 @@ fn one_of(status: Status, [first, second]: [Domain; 2], last: Domain) -> Status 
 /// ```
 // Always inlined, so that `verdict()` knows the domain.
 #[inline(always)]
-#[must_use]
 pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>) -> Status {
     match (rv, i32::try_from(failure_code), message) {
         (0, ..) => Status::from_code(OK),

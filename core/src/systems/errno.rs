@@ -18,7 +18,6 @@ use super::*;
 /// assert!(errno::from_errno(-5).is(errno::EIO));
 /// assert_eq!(errno::from_errno(4711).to_string(), "errno:-4711");
 /// ```
-#[must_use]
 #[inline(always)]
 pub const fn from_errno(number: i32) -> Status {
     // A constant domain lets the caller's `verdict()` link only this domain's table.
@@ -36,7 +35,6 @@ pub const fn from_errno(number: i32) -> Status {
 /// assert!(errno::from_connect(refused).verdict().may_retry(Operation::SINGLE_WRITE));
 /// assert!(!errno::from_errno(refused).verdict().may_retry(Operation::SINGLE_WRITE));
 /// ```
-#[must_use]
 #[inline]
 pub const fn from_connect(number: i32) -> Status {
     from_errno(number).with_context(CONNECT).with_facts(Facts::NOT_SENT)
@@ -58,7 +56,6 @@ pub const fn from_connect(number: i32) -> Status {
 /// assert!(errno::from_io(&std::io::ErrorKind::TimedOut.into()).is(errno::CALLER_TIMEOUT));
 /// ```
 #[cfg(feature = "std")]
-#[must_use]
 pub fn from_io(error: &std::io::Error) -> Status {
     use std::io::ErrorKind;
     if let Some(number) = error.raw_os_error() {

@@ -16,7 +16,6 @@ use super::*;
 /// ```
 // Always inlined, so that `verdict()` knows the domain.
 #[inline(always)]
-#[must_use]
 pub fn from_error(code: impl AsRef<[u8]>, http_status: u16) -> Status {
     Status::new(DOMAIN, number(code.as_ref())).with_http_status(http_status)
 }

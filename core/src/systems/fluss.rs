@@ -18,7 +18,6 @@ use crate::table::Worded;
 /// ```
 // Always inlined, so that `verdict()` knows the domain.
 #[inline(always)]
-#[must_use]
 pub fn from_client(error_code: i32, message: impl AsRef<[u8]>) -> Status {
     static WORDED: Worded = Worded::new(&RULES);
     let context = if WORDED.may_contain(error_code) {

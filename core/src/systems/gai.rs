@@ -61,7 +61,6 @@ fn from_winsock(number: i32) -> Option<Code> {
 /// assert!(gai::from_gai(Platform::LINUX, 4711).verdict().is_unlisted());
 /// ```
 #[inline]
-#[must_use]
 pub fn from_gai(platform: Platform, number: i32) -> Status {
     let code = if number <= 0 && !classify(number).is_unlisted() {
         Some(Code::new(DOMAIN, number))

@@ -18,7 +18,6 @@ use crate::table::Worded;
 /// ```
 // Always inlined, so that `verdict()` knows the domain.
 #[inline(always)]
-#[must_use]
 pub fn from_error(err_code: i32, http_status: u16, description: impl AsRef<[u8]>) -> Status {
     static WORDED: Worded = Worded::new(&RULES);
     let rule = if WORDED.may_contain(err_code) || err_code == 0 {

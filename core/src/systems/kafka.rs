@@ -21,7 +21,6 @@ const STATUS_NOT_PERSISTED: i32 = 0;
 /// assert!(kafka::from_delivery(0, 2).is_ok());
 /// ```
 #[inline]
-#[must_use]
 pub fn from_delivery(err: i32, message_status: i32) -> Status {
     let status = Status::new(DOMAIN, err);
     if classify(err).is_ok() {

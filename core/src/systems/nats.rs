@@ -17,7 +17,6 @@ use crate::generated::jetstream;
 /// ```
 // Always inlined, so that `verdict()` knows the domain.
 #[inline(always)]
-#[must_use]
 pub fn from_client(status: i32, js_err_code: i32, message: impl AsRef<[u8]>) -> Status {
     match Code::new(DOMAIN, status) {
         ERR | NOT_FOUND if js_err_code != 0 => {

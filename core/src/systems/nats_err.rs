@@ -11,7 +11,6 @@ use super::*;
 /// assert!(nats_err::from_line("stale connection").is(nats_err::STALE_CONNECTION));
 /// assert!(nats_err::from_line("no such text").verdict().is_unlisted());
 /// ```
-#[must_use]
 pub fn from_line(line: impl AsRef<[u8]>) -> Status {
     let line = line.as_ref();
     RULES.refine(

@@ -33,7 +33,6 @@ const INVALID: i32 = -1;
 /// assert_eq!(sqlstate::from_error("23999", "", "").to_string(), "sqlstate:23999");
 /// ```
 #[inline]
-#[must_use]
 pub fn from_error(
     sqlstate: impl AsRef<[u8]>,
     severity: impl AsRef<[u8]>,

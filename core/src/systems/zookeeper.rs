@@ -33,7 +33,6 @@ mod state {
 /// ```
 // Always inlined, so that `verdict()` knows the domain.
 #[inline(always)]
-#[must_use]
 pub const fn from_client(rc: i32, state: i32) -> Status {
     if rc <= 0 && state >= 0 {
         Status::new(DOMAIN, rc)
@@ -82,7 +81,6 @@ const fn from_unusual(rc: i32, state: i32) -> Status {
 /// assert!(zookeeper::from_state(-113).is(zookeeper::AUTHFAILED));
 /// assert!(zookeeper::from_state(-4).verdict().is_unlisted());
 /// ```
-#[must_use]
 pub const fn from_state(state: i32) -> Status {
     let code = match state {
         state::CONNECTED | state::READ_ONLY => OK,

@@ -45,7 +45,6 @@ impl Row {
     }
 
     /// Returns the status that the row describes.
-    #[must_use]
     pub fn status(&self) -> Status {
         Status::new(self.table.0.domain, self.native()).with_context_number(self.context_number())
     }

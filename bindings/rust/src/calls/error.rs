@@ -73,7 +73,6 @@ impl CallError {
 
     /// Returns the status of the whole call, as [`from_error`] does. If the call is in doubt, that
     /// is an unknown code, because the last attempt says nothing about the earlier ones.
-    #[must_use]
     pub fn status(&self) -> Status {
         from_error(self)
     }
