@@ -34,7 +34,7 @@ class Analysis(NamedTuple):
     doubt: int
 
 
-# Raising an exception again closes the cycle, and overwrites the context that it had before.
+# A cycle counts as doubt, because raising an exception again has overwritten its earlier context.
 _CYCLE = Analysis(unknown("the exception is among its own causes"), UNKNOWN)
 _Memo = dict[tuple[int, int, bool], Analysis]
 
@@ -52,7 +52,8 @@ def analyze(
     exception with a `derrno_status` has replaced this one, so that it counts as doubt even if it is
     not recognized. `memo` has the results of the current walk, so that it ends on a cycle.
     """
-    memo, key = memo or {}, (id(error), facts, is_labeled)
+    memo = {} if memo is None else memo
+    key = id(error), facts, is_labeled
     if key not in memo:
         memo[key] = _CYCLE
         memo[key] = _analyze(error, facts, outer, is_labeled, memo)
