@@ -344,6 +344,8 @@ fn a_platforms_cause_is_certain_only_if_the_line_shows_the_platform() {
     );
 }
 
+const CLOSED: &str = "failed while receiving a server response";
+
 /// Returns a line as libzookeeper logs it for a failed connection.
 fn socket_error(code: i32, errno: &str, message: &str) -> String {
     format!(
@@ -354,7 +356,6 @@ fn socket_error(code: i32, errno: &str, message: &str) -> String {
 
 #[test]
 fn an_errno_that_libzookeeper_makes_up_is_not_reported() {
-    const CLOSED: &str = "failed while receiving a server response";
     const EXPIRED: &str = "sessionId=0x100 has expired.";
     const OUT_OF_ORDER: &str = "unexpected server response: expected 0x1, but received 0x2";
     let java = "ClientCnxn$EndOfStreamException: Unable to read additional data from server \
@@ -367,6 +368,7 @@ fn an_errno_that_libzookeeper_makes_up_is_not_reported() {
         (-112, "70(Stale NFS file handle)", EXPIRED),
         (-112, "19(No such device)", EXPIRED),
         (-2, "2(No such file or directory)", OUT_OF_ORDER),
+        (-15, "2(No such file or directory)", "error in ssl connect"),
     ] {
         let line = socket_error(native, errno, message);
         let found = Recognizer::shared().recognize(line.as_bytes());
@@ -382,12 +384,25 @@ fn an_errno_that_libzookeeper_makes_up_is_not_reported() {
             assert_eq!(shown.candidates, answer(java).1.candidates, "{line}");
         }
     }
-    // This errno comes from the operating system.
-    let line = socket_error(-4, "64(Host is down)", "connect() call failed");
-    assert!(answer(&line).1.cause.is_some());
-
     let line = "ZOO_ERROR@resolve_hosts@949: getaddrinfo: No such file or directory";
     assert_eq!(answer(line).0, None);
+}
+
+#[test]
+fn a_real_error_in_a_line_of_libzookeeper_is_reported() {
+    let closed = socket_error(-4, "112(Host is down)", CLOSED);
+    for (errno, message, name) in [
+        ("64(Host is down)", "connect() call failed", "EHOSTDOWN"),
+        ("113(No route to host)", CLOSED, "EHOSTUNREACH"),
+    ] {
+        let line = socket_error(-4, errno, message);
+        assert!(answer(&line).1.cause.is_some(), "{line}");
+        let found = Recognizer::shared().recognize(format!("{closed}\n{line}").as_bytes());
+        let mut codes = found.iter().filter_map(|finding| finding.code());
+        assert!(codes.any(|code| code.name() == Some(name)), "{line}");
+    }
+    let line = "ZOO_ERROR@resolve_hosts@947: getaddrinfo: Name or service not known";
+    assert_eq!(answer(line).0, code("gai:EAI_NONAME"));
 }
 
 #[test]
