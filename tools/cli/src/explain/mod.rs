@@ -289,7 +289,8 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     by_last_part(text).ok_or_else(|| Failure::Unknown(full::unknown(text, before, &query)))
 }
 
-/// Looks up the last part of a qualified name, such as `Code.NONODE` or `libc::EIO`.
+/// Looks up the last part of a qualified constant, such as `Code.NONODE` or `libc::EIO`. A last part
+/// with lower-case letters is often a class or a host name, which means nothing without the rest.
 fn by_last_part(text: &str) -> Option<Vec<Candidate>> {
     let is_identifier = |part: &str| {
         part.starts_with(|c: char| !c.is_ascii_digit())
@@ -297,16 +298,15 @@ fn by_last_part(text: &str) -> Option<Vec<Candidate>> {
     };
     let path = text.replace("::", ".");
     let (_, last) = path.rsplit_once('.')?;
+    if !path.split('.').all(is_identifier) || last.contains(char::is_lowercase) {
+        return None;
+    }
     let guess = |one: Candidate| Candidate {
         meaning: one.meaning,
         finding: None,
         is_guess: true,
     };
-    let found = path
-        .split('.')
-        .all(is_identifier)
-        .then(|| candidates(last))?;
-    Some(found.ok()?.into_iter().map(guess).collect())
+    Some(candidates(last).ok()?.into_iter().map(guess).collect())
 }
 
 /// Returns the findings in a line, optionally limited to one domain.

@@ -37,18 +37,20 @@ fn a_qualified_name_is_a_guess_from_its_last_part() {
         ("ErrorCode::TABLE_NOT_EXIST", "fluss:7"),
         ("Code.NONODE", "zookeeper:-101"),
         ("syscall.ECONNRESET", "errno:104"),
-        ("nix::errno::Errno::EXDEV", "errno:18"),
+        ("nix::libc::EXDEV", "errno:18"),
     ] {
         let found = best(name);
         assert_eq!(found["code"], best(code)["code"], "{name}");
-        assert!(found["confidence"].is_string() && found["confidence"] != "sure");
-        assert!(prints(&["explain", name]).contains("code: "), "{name}");
+        assert_eq!(found["confidence"], "possible", "{name}");
+        assert!(prints(&["explain", name]).contains("code: possible"));
     }
     for other in [
         "zookeper:NONODE",
         "zookeper:Code.NONODE",
         "10.0.0.1",
         "v1.5",
+        "asyncio.exceptions.TimeoutError",
+        "metadata.google.internal",
         ".NONODE",
         "see Code.NONODE",
         "Code.NO_SUCH_NAME",
