@@ -24,7 +24,7 @@ pub const RESET_WATCHDOG: Code = Code::new(DOMAIN, 7);
 pub const RESET_LOCKUP: Code = Code::new(DOMAIN, 8);
 /// `PANIC`: the firmware panicked or failed an assertion; fix the bug at the reported location.
 pub const PANIC: Code = Code::new(DOMAIN, 16);
-/// `FAULT`: the processor faulted; inspect the instruction at the reported address, but after an imprecise bus error, look for an earlier store, possibly in another function.
+/// `FAULT`: the processor faulted; inspect the instruction at the reported address or, after an imprecise bus error, the stores that came earlier, possibly in another function.
 pub const FAULT: Code = Code::new(DOMAIN, 17);
 /// `WATCHDOG`: the watchdog is about to reset the device; find out why the reported task stalled.
 pub const WATCHDOG: Code = Code::new(DOMAIN, 18);
@@ -129,7 +129,7 @@ the device was reset because its supply voltage dropped; check the battery and t
 the watchdog reset the device; find the task that stopped feeding it\0\
 the processor faulted inside a fault handler and was reset; check for a stack overflow\0\
 the firmware panicked or failed an assertion; fix the bug at the reported location\0\
-the processor faulted; inspect the instruction at the reported address, but after an imprecise bus error, look for an earlier store, possibly in another function\0\
+the processor faulted; inspect the instruction at the reported address or, after an imprecise bus error, the stores that came earlier, possibly in another function\0\
 the watchdog is about to reset the device; find out why the reported task stalled\0\
 the journal lost events; drain it more often or give it more slots\0\
 the stack overflowed; enlarge it or look for deep recursion and large local variables\0\
@@ -139,7 +139,7 @@ the log's flash did not retain a write and the store skipped that spot; no recor
 the log could not be saved to flash and a power loss would erase it; check the flash and its driver if this persists\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 18] = [
-    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 832, 914, 981, 1067, 1185, 1244, 1367, 1484,
+    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 834, 916, 983, 1069, 1187, 1246, 1369, 1486,
 ];
 static NAME_SLOTS: [Slot; 19] = [
     Slot::new(39, 14, 3), Slot::new(152, 12, 13), Slot::new(80, 14, 6), Slot::new(120, 8, 10), Slot::new(0, 13, 0),
