@@ -176,6 +176,9 @@ fn write_with_details(status: Status) {
 
 /// Prints, for example, `errno:110 ETIMEDOUT [3] at 1.234 in boot 2, 5 times until 9.000 in boot
 /// 2`. Parts that are absent from the record are left out.
+///
+/// This is only a summary, from which `derrno decode` cannot recover a crash's location, message or
+/// callers. To send a record through defmt, print the result of [`Record::encode_text`].
 impl Format for Record {
     fn format(&self, f: Formatter<'_>) {
         write!(f, "{}", self.status);

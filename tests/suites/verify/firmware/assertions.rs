@@ -8,7 +8,7 @@ use derrno_tests::board::{self, BOARDS};
 use derrno_tests::workspace::{read, root, scratch, stdout, tool};
 
 use super::c_logger::{link, program, words};
-use super::crashes::as_recommended;
+use super::crashes::{as_recommended, assert_in_order, decoded};
 
 /// Runs `derrno decode` in the directory of the program's source, and returns the lines of crashes.
 fn crashes(elf: &Path, log: &[u8], source: &str, options: &[&str]) -> Vec<String> {
@@ -116,4 +116,8 @@ fn with_panic_probe_through_rtt_and_defmt_print() {
     ];
     let source = "tests/programs/firmware/rust/src/bin/probe.rs";
     assert_apart(&elf, printed.as_bytes(), source, &expected);
+    assert_in_order(
+        &decoded(&elf, printed.as_bytes()),
+        &["read_sensor at", "main at", "start_radio at", "main at"],
+    );
 }

@@ -14,6 +14,8 @@ use derrno_tests::c::{vendor_for, vendored, write};
 use derrno_tests::elf::Elf;
 use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
 
+use super::crashes::assert_in_order;
+
 fn make(goal: &str) -> String {
     let mut make = Command::new("make");
     make.current_dir(root(""))
@@ -309,10 +311,9 @@ pub(super) fn guide() -> [String; 3] {
         .expect("each C block of docs/FIRMWARE.md needs a test")
 }
 
-#[test]
-fn the_first_program_of_the_guide_runs() {
-    let out = scratch("logger-guide");
-    write(&out, &[("main.c", &guide()[0])]);
+/// Builds, runs and decodes a program with the guide's commands, and returns their output.
+fn run_as_in_the_guide(out: &Path, source: &str) -> String {
+    write(out, &[("main.c", source)]);
     let page = read("docs/FIRMWARE.md");
     let commands = page
         .split("```")
@@ -327,7 +328,23 @@ fn the_first_program_of_the_guide_runs() {
             &format!("derrno() {{ \"$0\" \"$@\"; }}\nexec 2>&1\n{commands}"),
         ])
         .arg(tool());
-    let output = stdout(shell.env("DERRNO", root("")).current_dir(&out));
+    stdout(shell.env("DERRNO", root("")).current_dir(out))
+}
+
+#[test]
+fn the_first_program_of_the_guide_sends_a_crash_with_its_callers() {
+    let faults_once = "__attribute__((noinline)) static int read_sensor(void) { \
+                       if (!board_resets()) __builtin_trap();";
+    let source = guide()[0].replace("static int read_sensor(void) {", faults_once);
+    let output = run_as_in_the_guide(&scratch("logger-guide-crash"), &source);
+    let crash = ["FAULT", "in read_sensor at", "from main at", "-- boot 2"];
+    assert_in_order(&output, &crash);
+}
+
+#[test]
+fn the_first_program_of_the_guide_runs() {
+    let out = scratch("logger-guide");
+    let output = run_as_in_the_guide(&out, &guide()[0]);
     let log = &output[output.find("-- boot").expect("a decoded log")..];
     block::check(
         "docs/FIRMWARE.md",

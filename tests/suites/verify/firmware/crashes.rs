@@ -25,8 +25,15 @@ const CRASHES: [(&str, &[&str], &[&str]); 6] = [
 
 /// Runs the program, which ends with a power cut, runs it again, and decodes both captures.
 fn decoded_log(board: &Board, elf: &Path) -> String {
+    decoded(
+        elf,
+        &[board.run(elf).serial, board.run(elf).serial].concat(),
+    )
+}
+
+/// Saves a capture beside the program, and returns what `derrno decode --elf` prints for it.
+pub(super) fn decoded(elf: &Path, serial: &[u8]) -> String {
     let capture = elf.with_extension("serial");
-    let serial = [board.run(elf).serial, board.run(elf).serial].concat();
     std::fs::write(&capture, serial).expect("the directory is writable");
     let mut decode = Command::new(tool());
     decode.current_dir(root("tests/programs/firmware/logger"));
@@ -34,7 +41,7 @@ fn decoded_log(board: &Board, elf: &Path) -> String {
     String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8")
 }
 
-fn assert_in_order(text: &str, parts: &[&str]) {
+pub(super) fn assert_in_order(text: &str, parts: &[&str]) {
     parts.iter().fold(text, |rest, part| {
         let found = rest.split_once(part);
         found

@@ -6,6 +6,8 @@ use derrno_tests::board::{self, BOARDS, assert_no_panic_heap_or_state};
 use derrno_tests::elf::Elf;
 use derrno_tests::workspace::read;
 
+use super::crashes::{as_recommended, assert_in_order, decoded};
+
 /// The lines that tests/programs/firmware/rust/src/bin/shared_uart.rs logs after the listed codes.
 const LAST_LINES: [&str; 8] = [
     "WARN  zookeeper:-101 NONODE: not_found (advice: fix_request, effect: not_applied, severity: warning, origin: server, lost: nothing)",
@@ -110,28 +112,24 @@ fn the_short_rust_examples_of_the_guide_run() {
         );
     }
 
-    let program = BOARDS[0].build().join("guide");
-    let serial = BOARDS[0].run(&program).serial;
+    let program = as_recommended(&BOARDS[1], "guide");
+    let serial = BOARDS[1].run(&program).serial;
     let printed = board::defmt(&serial, &program);
-    let lines: Vec<_> = printed.lines().collect();
+    let warning = "WARN  read failed: errno:5 EIO";
     assert!(
-        lines[0] == "WARN  read failed: errno:5 EIO" && guide.contains(lines[0]),
+        printed.starts_with(warning) && guide.contains(warning),
         "{printed}"
     );
-    assert!(
-        lines[1].contains("errno:5 EIO [1] at 1.500 in boot 1"),
-        "{printed}"
-    );
-    assert!(
-        lines.len() == 3 && lines[2].ends_with("postcard round trip: true"),
-        "{printed}"
-    );
-    let decoded = board::decode(&serial);
-    for part in [
-        "errno:16 EBUSY [2] at 0x",
-        "1 record",
-        "no event is missing",
-    ] {
-        assert!(decoded.contains(part), "{decoded}");
+    // The first crash is sent through defmt, and the second in binary frames.
+    for (boot, capture) in [("-- boot 1", printed.as_bytes()), ("-- boot 2", &serial)] {
+        let crash = [
+            boot,
+            "PANIC version 7",
+            "read_sensor at",
+            "the sensor is missing",
+            "from guide::poll at",
+            "main at",
+        ];
+        assert_in_order(&decoded(&program, capture), &crash);
     }
 }
