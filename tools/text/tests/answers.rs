@@ -401,6 +401,9 @@ fn a_real_error_in_a_line_of_libzookeeper_is_reported() {
         let mut codes = found.iter().filter_map(|finding| finding.code());
         assert!(codes.any(|code| code.name() == Some(name)), "{line}");
     }
+    let line = socket_error(-15, "104(Connection reset by peer)", "error in ssl connect");
+    let found = Recognizer::shared().recognize(line.as_bytes());
+    assert!(found.iter().any(|one| one.code() == code("errno:104")));
     let line = "ZOO_ERROR@resolve_hosts@947: getaddrinfo: Name or service not known";
     assert_eq!(answer(line).0, code("gai:EAI_NONAME"));
 }
