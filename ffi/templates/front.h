@@ -34,12 +34,12 @@
 // - Pass sizeof(*out) as `out_size`. Output structs may gain fields in later versions; an older
 //   library sets those fields to zero.
 //
-// The numbers, and the layouts of the status and the verdict, never change. The functions of this
-// header and the systems' headers are stable for the life of the soname, but an adapter that takes
-// another library's types follows that library. A minor release may correct a verdict, and
-// CHANGELOG.md lists such changes. Names that end in `_` are internal. The retry loop, the
-// ready-made calls and the logger may change in a minor release before 1.0, but a compiled program
-// keeps working with every newer library of the same soname.
+// The numbers of domains and codes, and the layouts of the status and the verdict, never change.
+// The functions of this header and the systems' headers are stable for the life of the soname, but
+// an adapter that takes another library's types follows that library's changes. A minor release may
+// correct a verdict, and CHANGELOG.md lists such changes. Names that end in `_` are internal. The
+// retry loop, the ready-made calls and the logger may change in a minor release before 1.0, but a
+// compiled program keeps working with every newer library of the same soname.
 // vendor: end
 #ifndef DERRNO_H
 #define DERRNO_H

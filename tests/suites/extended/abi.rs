@@ -264,7 +264,8 @@ fn the_abi_only_grows() {
     );
     let new_revision = "keep the old function and add one with a new name, or increase the soname \
                         and the number in DERRNO_INTERNAL_() and in ffi/src/lib.rs";
-    check(STABLE, &stable, "this is stable, so revert the change");
+    let revert = "revert the change, unless the soname or an adapter's library has changed";
+    check(STABLE, &stable, revert);
     check(INTERNAL, &internal, new_revision);
 }
 
