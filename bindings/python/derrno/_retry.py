@@ -547,7 +547,7 @@ class _Run:
         """Ends the request if nats-py has hidden a cancellation of its task.
 
         Many libraries cancel their own task and never withdraw that. The count alone is therefore
-        evidence only in a ready-made call, whose attempts call only nats-py.
+        evidence only in a ready-made call, whose attempts run only nats-py and its `error_cb`.
         """
         if self.is_async and _cancellations() > self.cancellations:
             names = [type(error).__name__ for error in chain]
