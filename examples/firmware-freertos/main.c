@@ -39,6 +39,13 @@ void TIMER0_Handler(void) {
     DERRNO_LOG(derrno_from_errno(ENOBUFS));
 }
 
+// Each boot ends differently. A function of its own gives the backtraces a caller to show.
+__attribute__((noinline)) static void fail(void) {
+    configASSERT(board_resets() != 0);
+    if (board_resets() == 1) *(volatile uint32_t *)0xf0000000 = 1;
+    while (board_resets() == 2) {}
+}
+
 static void sensor_task(void *unused) {
     (void)unused;
     for (int sample = 0; sample < 6 || connected; sample++) {
@@ -48,10 +55,7 @@ static void sensor_task(void *unused) {
         vTaskDelay(pdMS_TO_TICKS(100));
     }
 
-    // Each boot ends differently.
-    configASSERT(board_resets() != 0);
-    if (board_resets() == 1) *(volatile uint32_t *)0xf0000000 = 1;
-    while (board_resets() == 2) {}
+    fail();
     board_power_off(0);
 }
 

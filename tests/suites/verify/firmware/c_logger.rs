@@ -274,7 +274,8 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
         .find(|record| record.status.code() == boot::FAULT)
         .expect("a fault");
     assert_eq!(fault.args[3], 0xf000_0000, "the address that was accessed");
-    assert_in_order(&output, &["FAULT", " from ", "-- boot 3"]);
+    let caller = "from sensor_task at";
+    assert_in_order(&output, &["PANIC", caller, "FAULT", caller, "-- boot 3"]);
 
     for (name, source) in [
         ("ENOBUFS", "DERRNO_LOG(derrno_from_errno(ENOBUFS))"),
