@@ -13,9 +13,9 @@ import nats.js.errors
 from nats.aio.client import Client
 from nats.js import JetStreamContext, api
 
+from ._analysis import Call
 from ._facts import Facts, attach
 from ._foreign import SERVER_INFO, attribute
-from ._from_error import from_error
 from ._retry import Attempt, Resume, check_seconds
 from ._wrapper import Loops, check_bytes, check_client
 
@@ -124,7 +124,7 @@ class Copies:
         return ack
 
     def may_be_stored(self, error: Exception) -> bool:
-        return from_error(error, facts=self.link.facts).in_doubt
+        return Call(self.link.facts.value, is_ready_made=True).status(error).in_doubt
 
     def have_used_half_of(self, window: float) -> bool:
         """Returns whether it is too late for another copy, if the server forgets the first one

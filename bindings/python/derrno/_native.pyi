@@ -136,7 +136,9 @@ class Status:
         """The context that refines the code, such as Fauna's HTTP status, or 0 if there is none."""
     @property
     def note(self) -> str:
-        """Explains why `from_error()` could not identify the error, or is ""."""
+        """Explains why `from_error()` could not identify the error, or names the earlier exception
+        that leaves it in doubt. Otherwise, it is "".
+        """
     @property
     def name(self) -> str:
         """The system's own name for the code, or "" for an unlisted code."""

@@ -13,6 +13,7 @@ from nats.aio.client import Client
 from nats.aio.msg import Msg
 from nats.js import JetStreamContext, api
 
+from ._analysis import Call
 from ._bucket import KeyValue
 from ._facts import NO_FACTS, Facts, attach
 from ._from_error import from_error
@@ -268,7 +269,7 @@ class _UnknownWindow(Exception):
             f"({failure!r}); pass dedup_window to JetStream, or, unless the subject is mapped, "
             "permit $JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*"
         )
-        self.derrno_status = from_error(failure, facts=Facts.NOT_SENT)
+        self.derrno_status = Call(Facts.NOT_SENT.value, is_ready_made=True).status(failure)
 
 
 class _Window(NamedTuple):

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from ._facts import Facts, attach
+from ._traceback import contexts, is_caught_by
 
 _DISCONNECTED = "UNKNOWN"  # the names are those of libpq's PQtransactionStatus()
 _FAILED = ("INERROR", _DISCONNECTED)
@@ -81,7 +82,7 @@ class transaction:
         except Exception as error:
             # If the transaction is intact, the error may be that of a write to another server.
             if self._state() in _FAILED:
-                attach(error, Facts.BEFORE_COMMIT)
+                _mark_uncommitted(error)
             elif self._state() == "IDLE":
                 attach(error, Facts.SEVERAL_STEPS)
             raise
@@ -89,3 +90,12 @@ class transaction:
             raise RuntimeError("the block caught an error that aborted its transaction")
         if self._state() == "IDLE":
             raise RuntimeError("the block must not run COMMIT or ROLLBACK")
+
+
+def _mark_uncommitted(error: Exception) -> None:
+    """Also marks the errors that psycopg's own cleanup replaced, as at the end of `executemany`."""
+    attach(error, Facts.BEFORE_COMMIT)
+    for earlier in contexts(error, None)[1:]:
+        if not is_caught_by(earlier, "psycopg"):
+            break
+        attach(earlier, Facts.BEFORE_COMMIT)

@@ -306,7 +306,8 @@ impl PyStatus {
         self.status.context_number()
     }
 
-    /// Explains why `from_error()` could not identify the error, or is "".
+    /// Explains why `from_error()` could not identify the error, or names the earlier exception
+    /// that leaves it in doubt. Otherwise, it is "".
     #[getter]
     fn note(&self) -> &str {
         &self.note

@@ -32,6 +32,11 @@ fn the_recipe_waits_for_a_standby_and_retries_only_whole_transactions() {
 }
 
 #[test]
+fn a_failed_reconnect_in_django_does_not_hide_a_lost_commit() {
+    scenario("cleanup", 1);
+}
+
+#[test]
 fn the_libpq_adapter_classifies_errors_without_a_sqlstate() {
     for program in programs(
         "sqlstate/header.c",

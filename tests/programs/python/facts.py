@@ -433,31 +433,11 @@ QUOTING = [
 ]
 
 
-class Cleanup(unittest.TestCase):
-    def test_a_clients_error_in_a_finally_block_does_not_hide_a_lost_response(self):
-        def fail_in_kazoo(error):
-            response = kazoo.client.KazooClient().handler.async_result()
-            response.set_exception(error)
-            response.get()
-
-        def ending(first):
-            def write_and_unlock():
-                try:
-                    fail_in_kazoo(first)
-                finally:
-                    fail_in_kazoo(kazoo.exceptions.NoNodeError())
-
-            return type(raised(retry(9, "single_write")(write_and_unlock)))
-
-        self.assertIs(ending(kazoo.exceptions.ConnectionLoss()), InDoubt)
-        self.assertIs(ending(kazoo.exceptions.NoAuthError()), kazoo.exceptions.NoNodeError)
-
-
 class ForeignNames(unittest.TestCase):
     def test_each_exists_in_the_installed_library(self):
         for module in _foreign.NATS_STORES:
             importlib.import_module(module)
-        for module, name in _foreign.NAMES:
+        for module, name in *_foreign.NAMES, *_foreign.FAILED_LOOKUPS:
             with self.subTest(module=module, name=name):
                 owner, _, last = name.rpartition(".")
                 found = importlib.import_module(module)

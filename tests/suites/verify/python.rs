@@ -16,6 +16,11 @@ fn facts_come_from_tracebacks_and_never_from_quoted_text() {
 }
 
 #[test]
+fn each_exception_of_a_chain_keeps_its_doubt() {
+    run(Command::new(python()).arg(root("tests/programs/python/chains.py")));
+}
+
+#[test]
 fn retry_follows_the_engines_decisions() {
     run(Command::new(python()).arg(root("tests/programs/python/retries.py")));
 }
