@@ -175,6 +175,13 @@ class Doubt(unittest.TestCase):
         loop = single_write(classify_with=lambda error: read if type(error) is Refused else None)
         self.assertRaises(InDoubt, loop(while_handling), ConnectionLoss(), read_back)
 
+    def test_closing_a_connection_says_nothing_about_the_write_before_it(self):
+        connection = nats.NATS()
+        for connection._status in connection.RECONNECTING, connection.CLOSED:
+            error = raised(asyncio.run, connection.drain())
+            self.assertIsInstance(error, nats.errors.Error)
+            self.assertEqual(entry_points_without_doubt(error), [])
+
     def test_the_replaced_exception_is_named(self):
         for kind in Busy, Own:
             send = single_write(not_applied=Own)(while_handling)
@@ -219,7 +226,7 @@ class Retries(unittest.TestCase):
         self.assertFalse(from_error(error).in_doubt)
 
     def test_a_ready_made_call_ignores_what_another_thread_was_handling(self):
-        """A client can raise one exception in several threads or tasks, and each sets its context."""
+        """A client can raise one exception in several threads, and each sets its context."""
         doubt = raised(LOOPS["the loop"](throw), ConnectionLoss())
         for handled in queue.Empty(), doubt:
             shared = raised(while_handling, handled, lambda: throw(nats.errors.NoRespondersError))
