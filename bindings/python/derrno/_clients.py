@@ -225,11 +225,15 @@ _LOGIN_ERRORS = {
     "57P03": "the database system is ",
 }
 _CLOSED = r"the connection is closed|(sending [a-z ]+ failed: )?no connection to the server\n?"
+_LIBPQ_CALLS = "close|consuming|describe|executing|flush|preparing|receiving|sending|setting"
 _LIBPQ_BROKEN = (
-    "(consuming input failed: |sending [a-z ]+ failed: |flushing failed: )?"
+    f"(({_LIBPQ_CALLS})[a-z ]* failed: )?"
     "(server closed the connection unexpectedly|could not (receive data from|send data to) server"
     "|SSL (SYSCALL )?error: |SSL connection has been closed unexpectedly"
-    "|terminating connection |the connection is lost|connection socket closed)"
+    "|no connection to the server"
+    "|terminating connection |the connection is (lost|closed)|connection socket closed)"
+    # psycopg 3.3 discards the error that ends a session just after the result of a COMMIT.
+    r"|received \d+ results from command 'COMMIT'"
 )
 
 

@@ -3,6 +3,7 @@
 import asyncio
 import concurrent.futures
 import contextlib
+import select
 import sys
 
 import derrno
@@ -166,3 +167,16 @@ def overrun(item):
 
 
 show("an attempt that overruns the deadline", pool.submit(overrun, 10), 10)
+
+
+def pipeline(item):
+    """The pipeline fails as it ends, and then psycopg's cleanup fails too."""
+    for attempt in derrno.retry(TIMEOUT, "transaction", new_session=True):
+        with attempt, psycopg.connect(CONNINFO) as db, derrno.transaction(db), db.pipeline():
+            db.execute(f"INSERT INTO orders VALUES ({item})")
+            if attempt.number == 1:
+                relay.cut()
+                select.select([db], [], [], TIMEOUT)
+
+
+show("a pipeline is disconnected before the commit", pool.submit(pipeline, 22), 22)

@@ -245,11 +245,15 @@ known(
     "sqlstate:08007 transaction_resolution_unknown",
     "maybe_applied",
 )
-known(
+for error in (
     psycopg.OperationalError("consuming input failed: server closed the connection unexpectedly"),
-    "sqlstate:08006 connection_failure",
-    "maybe_applied",
-)
+    psycopg.OperationalError("flush request failed: server closed the connection unexpectedly"),
+    psycopg.OperationalError("flush request failed: no connection to the server"),
+    psycopg.OperationalError("flushing failed: the connection is closed"),
+    psycopg.OperationalError("receiving copy data failed: SSL SYSCALL error: EOF detected"),
+    psycopg.InternalError("received 2 results from command 'COMMIT'"),
+):
+    known(error, "sqlstate:08006 connection_failure", "maybe_applied")
 # If the database is unreachable, psycopg raises an exception without a SQLSTATE.
 full = socket.create_server(
     ("127.0.0.1", 0), backlog=0
