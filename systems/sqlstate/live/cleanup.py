@@ -2,6 +2,7 @@
 
 import contextlib
 import sys
+import threading
 
 import derrno
 import django.conf
@@ -14,6 +15,7 @@ server = Postgres(int(sys.argv[1]))
 link = server.link()
 link.do("CREATE TABLE shop_order (id serial, item bigint)")
 outage, will_crash, has_committed = contextlib.ExitStack(), False, False
+outage_lock = threading.Lock()  # The client can fail before the relay has recorded the outage.
 
 
 def crash_after_commit(connection, direction, data):
@@ -23,9 +25,15 @@ def crash_after_commit(connection, direction, data):
         has_committed = b"COMMIT" in data
     elif has_committed and data and will_crash:
         will_crash = False
-        outage.enter_context(relay.rejecting())
+        with outage_lock:
+            outage.enter_context(relay.rejecting())
         return b""
     return data
+
+
+def end_outage():
+    with outage_lock:
+        outage.close()
 
 
 relay = Relay(server.port, intercept=crash_after_commit)
@@ -49,13 +57,13 @@ def order(item):
 
 def show(what, item, new_session=True):
     """The outage ends before the first retry."""
-    options = dict(new_session=new_session, on_retry=lambda attempt: outage.close())
+    options = dict(new_session=new_session, on_retry=lambda attempt: end_outage())
     try:
         derrno.retry(TIMEOUT, "transaction", **options)(order)(item)
         outcome = "done"
     except Exception as error:
         outcome = type(error).__name__
-    outage.close()
+    end_outage()
     stored = link.value(f"SELECT count(*) FROM shop_order WHERE item = {item}")
     print(f"{what}: {outcome}, {stored} stored")
 
