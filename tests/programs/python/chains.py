@@ -182,6 +182,11 @@ class Doubt(unittest.TestCase):
             self.assertIsInstance(error, nats.errors.Error)
             self.assertEqual(entry_points_without_doubt(error), [])
 
+    def test_a_label_does_not_excuse_a_response_that_lacks_a_field(self):
+        error = raised(while_handling, KeyError("id"), lambda: throw(Busy()))
+        self.assertEqual(entry_points_without_doubt(error), [])
+        self.assertIn("KeyError", from_error(error).note)
+
     def test_the_replaced_exception_is_named(self):
         for kind in Busy, Own:
             send = single_write(not_applied=Own)(while_handling)
@@ -198,9 +203,12 @@ class Retries(unittest.TestCase):
             self.assertNotIsInstance(error, InDoubt, source)
 
     def test_a_write_after_a_failed_lookup(self):
-        for error in NoNodeError(), KeyError(), AttributeError(), raised(lambda: os.environ["?"]):
-            self.assertEqual(single_write()(while_handling)(error, busy_once()), "done")
-            self.assertFalse(from_error(raised(while_handling, error, busy_once())).in_doubt)
+        chained, suppressed = AttributeError(), raised(lambda: os.environ["?"])
+        chained.__cause__ = KeyError()
+        for error in NoNodeError(), KeyError(), chained, suppressed:
+            send = mock.Mock(side_effect=[nats.errors.NoRespondersError(), "done"])
+            self.assertEqual(single_write()(while_handling)(error, send), "done")
+            self.assertFalse(from_error(raised(while_handling, error, reconnect)).in_doubt)
 
     def test_the_ways_out_of_needless_doubt(self):
         listed = single_write(not_applied=queue.Empty)(while_handling)
