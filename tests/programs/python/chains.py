@@ -32,6 +32,15 @@ class Busy(Exception):
     derrno_status = from_error("http", 429)
 
 
+class Lost(LookupError):
+    """A driver's lost response, which only `classify_with` identifies."""
+
+
+class Unsent(Exception):
+    __module__ = "pool"
+    derrno_status = from_error("sqlstate", "08001", facts=Facts.NOT_SENT)
+
+
 def throw(error):
     raise error
 
@@ -76,8 +85,7 @@ def reconnecting():
 
 
 def classify(error):
-    if isinstance(error, Refused):
-        return from_error("sqlstate", "08001", facts=Facts.NOT_SENT)
+    return {Refused: Unsent.derrno_status, Lost: from_error("sqlstate", "08006")}.get(type(error))
 
 
 def handler(source):
@@ -91,7 +99,8 @@ CLEANUPS = "reconnect()", "fail_in_kazoo(NoNodeError())", "fail_in_c()", "throw(
 REPLACEMENTS = [
     *(f"{kind}(){link}" for kind in ("Own", "Busy") for link in ("", " from e", " from None")),
     "Busy() from Busy()",
-    "KeyError()",
+    "KeyError() from e",
+    "Unsent()",
     "e.__cause__ or e",
     "ExceptionGroup('tasks', [e])",
 ]
@@ -167,6 +176,11 @@ class Doubt(unittest.TestCase):
         self.assertEqual(wrong[:1], [], f"{len(wrong)} of {checked} chains lost their doubt")
         self.assertGreater(checked, len(SOURCES) ** MAX_HANDLERS / 2)
 
+    def test_so_does_one_that_only_the_classifier_recognizes(self):
+        loop = retry(0, "single_write", classify_with=classify, not_applied=Own)
+        for source in SOURCES[: len(CLEANUPS) + len(REPLACEMENTS)]:
+            self.assertIsInstance(raised(loop(write), Lost(), [source]), InDoubt, source)
+
     def test_a_read_between_a_write_and_its_cleanup_clears_nothing(self):
         def read_back():
             while_handling(Refused(), reconnect)
@@ -225,9 +239,6 @@ class Retries(unittest.TestCase):
         async def connect():
             async with asyncio.timeout(0):
                 await asyncio.Event().wait()
-
-        class Unsent(Exception):
-            derrno_status = classify(Refused())
 
         error = Unsent()
         error.__cause__ = raised(asyncio.run, connect())
