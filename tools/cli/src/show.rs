@@ -23,7 +23,7 @@ impl Failure {
     pub(crate) fn missing_feature(feature: &str) -> Failure {
         Failure::Usage(format!(
             "this build lacks the `{feature}` feature; install derrno-cli again, and pass \
-             `--features {feature}` to `cargo install`"
+             `--features {feature}` to `cargo install --locked`"
         ))
     }
 

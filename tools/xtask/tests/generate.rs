@@ -314,3 +314,20 @@ fn no_guide_installs_from_a_checkout_after_a_release() {
         }
     }
 }
+
+/// Without `--locked`, `cargo install` ignores Cargo.lock and builds with untested dependencies.
+#[test]
+fn the_tool_is_installed_with_its_lock_file_before_and_after_a_release() {
+    let pages = PAGES.map(|page| (page.to_owned(), read(page)));
+    let mut count = 0;
+    for (path, released) in xtask::release::published_guides().into_iter().chain(pages) {
+        for command in (read(&path) + &released).split(['`', '\n']) {
+            let names_tool = command.contains("derrno-cli") || command.contains("tools/cli");
+            if command.contains("cargo install") && names_tool {
+                assert!(command.contains(" --locked"), "{path}: {command}");
+                count += 1;
+            }
+        }
+    }
+    assert_ne!(count, 0, "no page installs the tool");
+}

@@ -175,7 +175,7 @@ fn each_installation_command_works_in_an_empty_directory() {
             }
             "the host tool" => {
                 // `the_crates_can_be_published` builds the tool with its default features.
-                let options = "-q --locked --profile dev --all-features";
+                let options = "-q --profile dev --all-features";
                 temp.shell("", &format!("{REUSE_BUILD} {command} {options}"));
                 let output = temp.shell("", "derrno explain zookeeper:-4");
                 assert!(
