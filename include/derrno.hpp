@@ -4,6 +4,11 @@
 //
 // A status can be converted to and from a std::error_code, and each kind is a std::error_condition:
 //
+// vendor: if library
+//     #include <derrno.hpp>
+//     #include <derrno/client/zookeeper.h>
+//
+// vendor: end
 //     std::error_code ec = derrno::make_error_code(derrno_from_zookeeper(zh, rc));
 //     if (ec == derrno::kind::already_exists) ...
 //     if (derrno::classify(ec).effect() == derrno::effect::maybe_applied) ...

@@ -4,6 +4,7 @@
 // read out as binary frames for `derrno decode`.
 //
 //     #include <derrno/port/freertos.h>           // the lock and the clock; see <derrno/port.h>
+//     #include <derrno/errno.h>
 //     #include <derrno/log.h>
 //     DERRNO_LOG_DEFINE(16);                      // once in the program
 //

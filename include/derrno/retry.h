@@ -3,6 +3,11 @@
 // A retry loop that resends a write only when it is safe to do so, and reports whether the write
 // was applied.
 //
+// vendor: if library
+//     #include <derrno/client/sqlite.h>
+//     #include <derrno/retry.h>
+//
+// vendor: end
 //     struct derrno_retry retry;
 //     DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_SINGLE_WRITE) {
 //         int rc = sqlite3_exec(db, "INSERT INTO jobs VALUES ('backup')", NULL, NULL, NULL);

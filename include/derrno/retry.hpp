@@ -2,6 +2,11 @@
 //
 // The retry loop for C++11 and later.
 //
+// vendor: if library
+//     #include <derrno/retry.hpp>
+//     #include <derrno/client/sqlite.h>
+//
+// vendor: end
 //     auto result = derrno::retry({30s, DERRNO_OP_IDEMPOTENT}, [&] {
 //         return derrno_from_sqlite(db, run_query(db));
 //     });
