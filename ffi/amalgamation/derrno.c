@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_d3097b0c0b95
+#ifndef DERRNO_COPY_3c80ae615c29
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 

@@ -29,8 +29,11 @@
 // An adapter converts the result of a client call to a status. derrno_classify() maps that to a
 // verdict, which describes what happened, what to do, and whether a write may have been applied:
 //
-//     derrno_verdict verdict = derrno_classify(derrno_from_sqlite(db, rc));
-//     if (derrno_may_retry(verdict, DERRNO_OP_SINGLE_WRITE)) ...
+//     #include "derrno.h"
+//
+//     bool may_retry_write(struct derrno_status status) {
+//         return derrno_may_retry(derrno_classify(status), DERRNO_OP_SINGLE_WRITE);
+//     }
 //
 // Unless a later section says otherwise:
 //
@@ -40,53 +43,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_d3097b0c0b95
+#if defined DERRNO_H && !defined DERRNO_COPY_3c80ae615c29
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_d3097b0c0b95
+#define DERRNO_COPY_3c80ae615c29
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_d3097b0c0b95
-#define derrno_sqlite_classify derrno_sqlite_classify_d3097b0c0b95
-#define derrno_raft_classify derrno_raft_classify_d3097b0c0b95
-#define derrno_from_dqlite_node derrno_from_dqlite_node_d3097b0c0b95
-#define derrno_from_dqlite_client derrno_from_dqlite_client_d3097b0c0b95
-#define derrno_ok derrno_ok_d3097b0c0b95
-#define derrno_no_response derrno_no_response_d3097b0c0b95
-#define derrno_with_text derrno_with_text_d3097b0c0b95
-#define derrno_classify derrno_classify_d3097b0c0b95
-#define derrno_lost_includes derrno_lost_includes_d3097b0c0b95
-#define derrno_may_retry derrno_may_retry_d3097b0c0b95
-#define derrno_domain derrno_domain_d3097b0c0b95
-#define derrno_is derrno_is_d3097b0c0b95
-#define derrno_version derrno_version_d3097b0c0b95
-#define derrno_domain_name derrno_domain_name_d3097b0c0b95
-#define derrno_kind_name derrno_kind_name_d3097b0c0b95
-#define derrno_advice_name derrno_advice_name_d3097b0c0b95
-#define derrno_effect_name derrno_effect_name_d3097b0c0b95
-#define derrno_severity_name derrno_severity_name_d3097b0c0b95
-#define derrno_origin_name derrno_origin_name_d3097b0c0b95
-#define derrno_lost_name derrno_lost_name_d3097b0c0b95
-#define derrno_name derrno_name_d3097b0c0b95
-#define derrno_format derrno_format_d3097b0c0b95
-#define derrno_doubt_message derrno_doubt_message_d3097b0c0b95
-#define derrno_request_init derrno_request_init_d3097b0c0b95
-#define derrno_request_outcome derrno_request_outcome_d3097b0c0b95
-#define derrno_request_doubt derrno_request_doubt_d3097b0c0b95
-#define derrno_request_stop_reason derrno_request_stop_reason_d3097b0c0b95
-#define derrno_request_attempts derrno_request_attempts_d3097b0c0b95
-#define derrno_request_lost derrno_request_lost_d3097b0c0b95
-#define derrno_request_lost_leader derrno_request_lost_leader_d3097b0c0b95
-#define derrno_request_missing_facts derrno_request_missing_facts_d3097b0c0b95
-#define derrno_request_poll derrno_request_poll_d3097b0c0b95
-#define derrno_request_report_success derrno_request_report_success_d3097b0c0b95
-#define derrno_request_report_failure derrno_request_report_failure_d3097b0c0b95
-#define derrno_request_report_verification derrno_request_report_verification_d3097b0c0b95
-#define derrno_request_report_misuse derrno_request_report_misuse_d3097b0c0b95
-#define derrno_request_cancel derrno_request_cancel_d3097b0c0b95
+#define derrno_dqlite_classify derrno_dqlite_classify_3c80ae615c29
+#define derrno_sqlite_classify derrno_sqlite_classify_3c80ae615c29
+#define derrno_raft_classify derrno_raft_classify_3c80ae615c29
+#define derrno_from_dqlite_node derrno_from_dqlite_node_3c80ae615c29
+#define derrno_from_dqlite_client derrno_from_dqlite_client_3c80ae615c29
+#define derrno_ok derrno_ok_3c80ae615c29
+#define derrno_no_response derrno_no_response_3c80ae615c29
+#define derrno_with_text derrno_with_text_3c80ae615c29
+#define derrno_classify derrno_classify_3c80ae615c29
+#define derrno_lost_includes derrno_lost_includes_3c80ae615c29
+#define derrno_may_retry derrno_may_retry_3c80ae615c29
+#define derrno_domain derrno_domain_3c80ae615c29
+#define derrno_is derrno_is_3c80ae615c29
+#define derrno_version derrno_version_3c80ae615c29
+#define derrno_domain_name derrno_domain_name_3c80ae615c29
+#define derrno_kind_name derrno_kind_name_3c80ae615c29
+#define derrno_advice_name derrno_advice_name_3c80ae615c29
+#define derrno_effect_name derrno_effect_name_3c80ae615c29
+#define derrno_severity_name derrno_severity_name_3c80ae615c29
+#define derrno_origin_name derrno_origin_name_3c80ae615c29
+#define derrno_lost_name derrno_lost_name_3c80ae615c29
+#define derrno_name derrno_name_3c80ae615c29
+#define derrno_format derrno_format_3c80ae615c29
+#define derrno_doubt_message derrno_doubt_message_3c80ae615c29
+#define derrno_request_init derrno_request_init_3c80ae615c29
+#define derrno_request_outcome derrno_request_outcome_3c80ae615c29
+#define derrno_request_doubt derrno_request_doubt_3c80ae615c29
+#define derrno_request_stop_reason derrno_request_stop_reason_3c80ae615c29
+#define derrno_request_attempts derrno_request_attempts_3c80ae615c29
+#define derrno_request_lost derrno_request_lost_3c80ae615c29
+#define derrno_request_lost_leader derrno_request_lost_leader_3c80ae615c29
+#define derrno_request_missing_facts derrno_request_missing_facts_3c80ae615c29
+#define derrno_request_poll derrno_request_poll_3c80ae615c29
+#define derrno_request_report_success derrno_request_report_success_3c80ae615c29
+#define derrno_request_report_failure derrno_request_report_failure_3c80ae615c29
+#define derrno_request_report_verification derrno_request_report_verification_3c80ae615c29
+#define derrno_request_report_misuse derrno_request_report_misuse_3c80ae615c29
+#define derrno_request_cancel derrno_request_cancel_3c80ae615c29
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -108,6 +111,9 @@
 #include <stdint.h>
 
 #define DERRNO_VERSION "0.1.0"
+#define DERRNO_VERSION_MAJOR 0
+#define DERRNO_VERSION_MINOR 1
+#define DERRNO_VERSION_PATCH 0
 
 // Domain numbers from this value up are for custom tables.
 #define DERRNO_DOMAIN_FIRST_CUSTOM 0x0080
@@ -857,11 +863,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_d3097b0c0b95(rv, failure_code, message) \
+#define derrno_from_dqlite_client_3c80ae615c29(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_d3097b0c0b95)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_3c80ae615c29)(derrno_rv_, failure_code, message); \
     })
 #endif
 

@@ -1,4 +1,7 @@
 #define DERRNO_VERSION "@VERSION@"
+#define DERRNO_VERSION_MAJOR @MAJOR@
+#define DERRNO_VERSION_MINOR @MINOR@
+#define DERRNO_VERSION_PATCH @PATCH@
 
 // vendor: if library
 // Internal: the symbol of a function that only derrno's own headers call. If any of them changes,

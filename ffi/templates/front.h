@@ -7,10 +7,17 @@
 // An adapter converts the result of a client call to a status. derrno_classify() maps that to a
 // verdict, which describes what happened, what to do, and whether a write may have been applied:
 //
-//     derrno_verdict verdict = derrno_classify(derrno_from_sqlite(db, rc));
-//     if (derrno_may_retry(verdict, DERRNO_OP_SINGLE_WRITE)) ...
-//
 // vendor: if library
+//     #include <derrno.h>
+//     #include <derrno/client/sqlite.h>
+//
+//     bool may_retry_write(sqlite3 *db, int rc) {
+//         derrno_verdict verdict = derrno_classify(derrno_from_sqlite(db, rc));
+//         return derrno_may_retry(verdict, DERRNO_OP_SINGLE_WRITE);
+//     }
+//
+// The rest of the API is in these headers:
+//
 //     <derrno/SYSTEM.h>       a system's constants, adapters and lookups, such as <derrno/dqlite.h>
 //     <derrno/client/LIB.h>   adapters for a client library, such as <derrno/client/libpq.h>
 //     <derrno/retry.h>        the retry loop
@@ -21,6 +28,12 @@
 // marked "Library only".
 //
 // vendor: else
+// vendor: add //     #include "derrno.h"
+// vendor: add //
+// vendor: add //     bool may_retry_write(struct derrno_status status) {
+// vendor: add //         return derrno_may_retry(derrno_classify(status), DERRNO_OP_SINGLE_WRITE);
+// vendor: add //     }
+// vendor: add //
 // vendor: add // Unless a later section says otherwise:
 // vendor: add //
 // vendor: end

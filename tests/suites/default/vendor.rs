@@ -160,6 +160,27 @@ fn errors(out: &Path, header: &str, expression: &str, arguments: &[String]) -> S
 }
 
 #[test]
+fn the_preprocessor_can_test_the_version() {
+    let out = scratch("vendor-version");
+    let program = format!(
+        "#include <derrno.h>\n\
+         #if DERRNO_VERSION_MAJOR != {} || DERRNO_VERSION_MINOR != {} || DERRNO_VERSION_PATCH != {}\n\
+         #error the crate has another version\n\
+         #endif\n",
+        env!("CARGO_PKG_VERSION_MAJOR"),
+        env!("CARGO_PKG_VERSION_MINOR"),
+        env!("CARGO_PKG_VERSION_PATCH"),
+    );
+    write(&out, &[("version.c", &program)]);
+    for headers in [root("include"), vendor_exactly(&out, "lwip")] {
+        // Without -Wundef, a missing macro would count as 0.
+        run(Command::new("cc")
+            .args(["-fsyntax-only", "-Werror=undef", "-I"])
+            .args([headers, out.join("version.c")]));
+    }
+}
+
+#[test]
 fn using_an_omitted_feature_fails_to_build() {
     let out = scratch("vendor-omissions");
     let copy = vendored(&vendor(&out, "lwip"));

@@ -1,10 +1,64 @@
-//! Runs the example programs in docs/C-REFERENCE.md and docs/RETRY.md, and `make demo`.
+//! Runs the example programs in derrno.h, docs/C-REFERENCE.md and docs/RETRY.md, and `make demo`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_tests::c::{WARNINGS, archive, compile, guide_file, guide_programs, linked, write};
+use derrno::Code;
+use derrno::codes::{lwip, sqlite};
+use derrno_tests::c::{
+    WARNINGS, archive, compile, guide_file, guide_programs, linked, vendor_exactly, vendored, write,
+};
 use derrno_tests::workspace::{library, python, read, root, run, scratch, stdout};
+
+/// Builds and runs the first indented block in `directory/derrno.h` that has an `#include`. The
+/// program includes nothing else, and `condition` must be true in it.
+fn run_opening_example(out: &Path, directory: &Path, provider: &[String], condition: &str) {
+    const INDENT: &str = "//     ";
+    let header = std::fs::read_to_string(directory.join("derrno.h")).expect("derrno.h");
+    let example: Vec<_> = (header.lines())
+        .take_while(|line| line.starts_with("//"))
+        .filter(|line| *line != "//")
+        .skip_while(|line| !line.starts_with(&format!("{INDENT}#include")))
+        .map_while(|line| line.strip_prefix(INDENT))
+        .collect();
+    let example = example.join("\n");
+    let program = format!("{example}\nint main(void) {{ return !({condition}); }}\n");
+    write(out, &[("main.c", &program)]);
+    let mut gcc = Command::new("gcc");
+    gcc.current_dir(out).args(["-std=c99", "main.c"]);
+    run(gcc.args(WARNINGS).args(provider).arg("-lsqlite3"));
+    run(&mut Command::new(out.join("a.out")));
+}
+
+#[test]
+fn the_opening_example_of_the_header_runs_with_the_library() {
+    run_opening_example(
+        &scratch("opening-library"),
+        &root("include"),
+        &linked(&archive()[0]),
+        "may_retry_write(NULL, SQLITE_BUSY) && !may_retry_write(NULL, SQLITE_IOERR)",
+    );
+}
+
+#[test]
+fn the_opening_example_of_the_header_runs_with_any_copy() {
+    let out = scratch("opening-vendored");
+    // The example includes no system's header, so the codes are passed as numbers.
+    let call = |code: Code| {
+        let (domain, native) = (code.domain().number(), code.native());
+        format!("may_retry_write(derrno_from_native({domain}, {native}))")
+    };
+    for (selection, retryable, in_doubt) in [
+        ("--client=sqlite", sqlite::BUSY, sqlite::IOERR),
+        ("lwip", lwip::ERR_USE, lwip::ERR_TIMEOUT), // no adapter, and not even derrno_ok()
+    ] {
+        let condition = format!("{} && !{}", call(retryable), call(in_doubt));
+        for layout in ["", "--split"] {
+            let copy = vendor_exactly(&out, &format!("{selection} {layout}"));
+            run_opening_example(&out, &copy, &vendored(&copy), &condition);
+        }
+    }
+}
 
 /// Runs each C or C++ code block that is followed by a `text` block, and compares the program's
 /// output with that text.

@@ -69,6 +69,9 @@ fn main_header(errno: &Definition) -> String {
     let is_http = Vec::from_iter(with_http.map(|it| format!("(domain) == {}", it.number())));
     let constants = include_str!("../../../ffi/templates/constants.h")
         .replace("@VERSION@", env!("CARGO_PKG_VERSION"))
+        .replace("@MAJOR@", env!("CARGO_PKG_VERSION_MAJOR"))
+        .replace("@MINOR@", env!("CARGO_PKG_VERSION_MINOR"))
+        .replace("@PATCH@", env!("CARGO_PKG_VERSION_PATCH"))
         .replace("@FIRST_CUSTOM@", &first_custom)
         .replace("@DOMAIN@", &errno.number.to_string())
         .replace("@NO_RESPONSE@", &no_response.to_string())
