@@ -31,7 +31,11 @@ class Jobs {
         try {
             zk.withLock(mutex).setData("/config", config, -1);
         } finally {
-            mutex.release();
+            try {
+                mutex.release();
+            } catch (Exception error) { // it must not replace the write's outcome
+                System.err.println("releasing the lock failed: " + error);
+            }
         }
     }
 }

@@ -12,9 +12,9 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.schema.*;
 import org.apache.curator.framework.state.ConnectionState;
-import org.apache.curator.retry.RetryForever;
+import org.apache.curator.retry.*;
+import org.apache.zookeeper.*;
 import org.apache.zookeeper.KeeperException.*;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 
 /** What Curator adds to the ready-made calls. The client has a namespace, and compresses data. */
@@ -77,6 +77,7 @@ class CuratorCalls {
     void check(String nowhere) throws Exception {
         settings();
         examples();
+        failedRelease();
         mutex();
         latch();
         foreignReceipt();
@@ -176,6 +177,69 @@ class CuratorCalls {
         Jobs.configure(curator, zk, DATA);
         test.same(1, raw.exists("/space/config", false).getVersion());
         test.fails(BadVersionException.class, () -> zk.delete("/config", 0));
+    }
+
+    /** Each outcome of the example's write must survive each way in which a release fails. */
+    private void failedRelease() throws Exception {
+        var lossy = CuratorDriver.builder(address)
+                .namespace("space")
+                .zookeeperFactory((to, timeout, watcher, readOnly) ->
+                        ZooKeeperCalls.losingReplies(to, watcher))
+                .build();
+        lossy.start();
+        lossy.blockUntilConnected();
+        var doubting = RetryingCurator.of(lossy, "/receipts");
+        var closed = new IllegalStateException("Curator throws this once it has been closed");
+        for (var failure :
+                List.of(new InterruptedException(), new ConnectionLossException(), closed)) {
+            int version = raw.exists("/space/config", false).getVersion();
+            configure(zk, failure);
+            test.same(version + 1, raw.exists("/space/config", false).getVersion());
+            test.throwsA(InDoubtException.class, () -> configure(doubting, failure));
+            zk.delete("/config", -1);
+            test.fails(NoNodeException.class, () -> configure(zk, failure));
+            zk.create("/config", DATA, PERSISTENT);
+        }
+        lossy.close();
+    }
+
+    /** Runs the example with a lock whose release throws {@code failure}. */
+    private void configure(RetryingCurator calls, Exception failure) throws Exception {
+        var pending = new AtomicReference<>(failure);
+        var client = CuratorDriver.builder(address)
+                .namespace("space")
+                .retryPolicy(new RetryNTimes(0, 0))
+                .zookeeperFactory(
+                        (to, timeout, watcher, readOnly) -> failingDelete(to, watcher, pending))
+                .build();
+        client.start();
+        client.blockUntilConnected();
+        try {
+            Jobs.configure(client, calls, DATA);
+            test.same(failure instanceof InterruptedException, Thread.interrupted());
+        } finally {
+            Thread.interrupted();
+            client.close();
+            test.same(null, pending.get());
+        }
+    }
+
+    /** Returns a handle whose blocking {@code delete} removes and throws the pending exception. */
+    private static ZooKeeper failingDelete(
+            String address, Watcher watcher, AtomicReference<Exception> pending) throws Exception {
+        return new ZooKeeper(address, (int) Driver.PATIENCE.toMillis(), watcher) {
+            @Override
+            public void delete(String path, int version)
+                    throws KeeperException, InterruptedException {
+                Exception failure = pending.getAndSet(null);
+                if (failure instanceof KeeperException error) {
+                    throw error;
+                } else if (failure instanceof InterruptedException error) {
+                    throw error;
+                }
+                throw (RuntimeException) failure;
+            }
+        };
     }
 
     private void mutex() throws Exception {
