@@ -189,6 +189,17 @@ class Doubt(unittest.TestCase):
         loop = single_write(classify_with=lambda error: read if type(error) is Refused else None)
         self.assertRaises(InDoubt, loop(while_handling), ConnectionLoss(), read_back)
 
+    def test_a_connect_that_times_out_does_not_translate_a_cancelled_write(self):
+        def cancelled():
+            try:
+                raise asyncio.CancelledError
+            finally:
+                socket.create_connection(full.getsockname(), timeout=0.1)
+
+        full = self.enterContext(socket.create_server(("127.0.0.1", 0), backlog=0))
+        self.enterContext(socket.create_connection(full.getsockname()))  # fills the backlog
+        self.assertEqual(entry_points_without_doubt(raised(cancelled)), [])
+
     def test_closing_a_connection_says_nothing_about_the_write_before_it(self):
         connection = nats.NATS()
         for connection._status in connection.RECONNECTING, connection.CLOSED:
