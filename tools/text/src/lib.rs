@@ -24,6 +24,7 @@
 //! `derrno` crate instead.
 #![forbid(unsafe_code)]
 
+mod ambiguity;
 mod codes;
 mod derived;
 mod dictionary;
@@ -60,6 +61,8 @@ mod generated {
     pub(crate) mod translations;
 }
 
+#[doc(hidden)] // shared by the tool and the site
+pub use ambiguity::ambiguity_warning;
 pub use event::last_event;
 pub use finding::{Confidence, Evidence, Finding, Meaning};
 pub use notice::Notice;

@@ -32,7 +32,7 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
         object["evidence"] = finding.evidence.name().into();
         object["span"] = json!([finding.span.start, finding.span.end]);
         object["client"] = finding.client.map(|client| client.name()).into();
-    } else if candidate.is_guess {
+    } else if candidate.is_guess || candidate.warning.is_some() {
         object["confidence"] = Confidence::Possible.name().into();
     }
     let answer = candidate.answer(all, input);

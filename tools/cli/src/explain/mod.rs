@@ -12,7 +12,7 @@ use std::io::{IsTerminal, Read, Write};
 use anstyle::Style;
 use derrno::{Domain, Facts, Kind, Status};
 use derrno_codes::{Answer, Client};
-use derrno_text::{Confidence, Finding, Meaning, recognize};
+use derrno_text::{Confidence, Finding, Meaning, ambiguity_warning, recognize};
 use serde_json::json;
 
 pub(crate) use causes::{width, wrapped};
@@ -96,6 +96,8 @@ struct Candidate {
     finding: Option<Finding>,
     /// Whether only the last part of a qualified name was looked up.
     is_guess: bool,
+    /// A warning that the name or number has a different effect in another domain.
+    warning: Option<String>,
 }
 
 impl Candidate {
@@ -110,7 +112,12 @@ impl Candidate {
     /// Explains the candidate. `all` contains all candidates for the same line.
     fn answer(&self, all: &[Candidate], line: &str) -> Answer {
         let Some(finding) = &self.finding else {
-            return self.meaning.answer();
+            let mut answer = self.meaning.answer();
+            if let Some(warning) = &self.warning {
+                let separator = if answer.write.is_empty() { "" } else { " " };
+                answer.write.extend([separator, warning]);
+            }
+            return answer;
         };
         let others = all.iter().filter_map(|other| other.finding.as_ref());
         finding.answer(others.filter(|other| *other != finding), line)
@@ -250,11 +257,16 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
             meaning: Meaning::Status(code),
             finding: None,
             is_guess: false,
+            warning: None,
         };
-        return Ok(printed
+        let all = printed
             .into_iter()
             .chain(codes.into_iter().map(asked))
-            .collect());
+            .collect();
+        return Ok(match query.domain {
+            Some(_) => all,
+            None => with_warning(all),
+        });
     }
     let wrong_name = || {
         Failure::Usage(format!(
@@ -305,8 +317,24 @@ fn by_last_part(text: &str) -> Option<Vec<Candidate>> {
         meaning: one.meaning,
         finding: None,
         is_guess: true,
+        warning: None,
     };
-    Some(candidates(last).ok()?.into_iter().map(guess).collect())
+    let guesses = candidates(last).ok()?.into_iter().map(guess);
+    Some(with_warning(guesses.collect()))
+}
+
+/// Adds a warning to the first meaning of a name or number if other domains disagree with it.
+fn with_warning(mut all: Vec<Candidate>) -> Vec<Candidate> {
+    let code = |one: &Candidate| match one.meaning {
+        Meaning::Status(code) => Some(code),
+        Meaning::Notice(_) => None,
+    };
+    // A name that was recognized as a message is explained like any other log line.
+    if all[0].finding.is_none() && code(&all[0]).is_some() {
+        let codes: Vec<_> = all.iter().filter_map(code).collect();
+        all[0].warning = ambiguity_warning(&codes);
+    }
+    all
 }
 
 /// Returns the findings in a line, optionally limited to one domain.
@@ -322,6 +350,7 @@ fn found(domain: Option<Domain>, text: &str) -> Vec<Candidate> {
         meaning: finding.meaning,
         finding: Some(finding),
         is_guess: false,
+        warning: None,
     };
     recognize(quoted.as_bytes())
         .into_iter()

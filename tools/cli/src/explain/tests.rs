@@ -1,8 +1,11 @@
 //! Tests that cover every row. They run in-process for speed.
 
-use derrno::{Domain, Row};
+use std::collections::BTreeMap;
 
-use super::{Explain, explain};
+use derrno::{Domain, Row, Status};
+use derrno_text::Meaning;
+
+use super::{Explain, candidates, explain};
 
 fn prints(code: &str, all: bool, full: bool, json: bool) -> String {
     let mut out = Vec::new();
@@ -124,4 +127,101 @@ fn notes_are_printed_with_full_and_json() {
         assert_eq!(json["found"][0]["note"], derrno_codes::note(&row), "{code}");
     }
     assert!(!full("zookeeper:-4").contains("\n  note "));
+}
+
+/// Returns each name and number that several domains use, in capital letters, with its rows.
+fn shared_keys() -> BTreeMap<String, Vec<Row>> {
+    let mut keys: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for row in rows().filter(|row| row.context_number() == 0) {
+        let domain = row.table().domain();
+        let is_numbered = !domain.has_symbolic_codes() && !domain.is_sqlstate();
+        let number = is_numbered.then(|| row.native().to_string());
+        for key in row
+            .aliases()
+            .chain([row.name()])
+            .map(str::to_owned)
+            .chain(number)
+        {
+            keys.entry(key.to_ascii_uppercase()).or_default().push(row);
+        }
+    }
+    keys.retain(|_, rows| {
+        rows.iter()
+            .any(|row| row.table().domain() != rows[0].table().domain())
+    });
+    keys
+}
+
+/// Returns the code that is explained for an input, and what is said about the write.
+fn first(input: &str) -> (Status, String) {
+    let all = candidates(input).unwrap_or_else(|_| panic!("{input} is unknown"));
+    let Meaning::Status(code) = all[0].meaning else {
+        panic!("{input} is not a code")
+    };
+    (code, all[0].answer(&all, input).write)
+}
+
+#[test]
+fn a_shared_name_or_number_warns_if_its_domains_disagree_about_the_write() {
+    let outcome = |code: Status| (code.verdict().effect(), code.verdict().doubt());
+    let mut warnings = 0;
+    for (key, rows) in shared_keys() {
+        let is_constant = key.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+        let qualified = is_constant.then(|| format!("Some.Type.{key}"));
+        for input in qualified.iter().chain([&key]) {
+            let (shown, write) = first(input);
+            let is_rival = |code: &Status| {
+                code.table_domain() != shown.table_domain() && outcome(*code) != outcome(shown)
+            };
+            if candidates(input).is_ok_and(|all| all[0].finding.is_some()) {
+                // The name is also a message, so it is explained as a log line.
+                let is_cautious = write.is_empty() || write.contains("it may have been applied");
+                let is_disputed = rows.iter().any(|row| is_rival(&row.status()));
+                assert!(is_cautious || !is_disputed, "{input}: {write}");
+                assert!(!write.contains('`'), "{input}: {write}");
+                continue;
+            }
+            let example = write.split('`').nth(1).map(first);
+            for rival in rows.iter().map(|row| row.status()).filter(is_rival) {
+                let names_it = write.contains(rival.table_domain().name());
+                assert!(
+                    names_it && example.is_some(),
+                    "{input} hides {rival}: {write}"
+                );
+            }
+            // This also rules out a needless warning.
+            if let Some((chosen, plain)) = example {
+                assert!(is_rival(&chosen), "{input}: {write}");
+                assert_eq!(plain, Meaning::Status(chosen).answer().write, "{input}");
+                warnings += 1;
+            }
+        }
+    }
+    assert!(warnings > 100, "{warnings} warnings");
+}
+
+#[test]
+fn every_format_warns_about_a_shared_name_or_number() {
+    for (input, rival) in [
+        ("UNIMPLEMENTED", "grpc"),
+        ("Status.Code.UNIMPLEMENTED", "grpc"),
+        ("HttpStatus.CONFLICT", "http"),
+        ("14", "grpc"),
+    ] {
+        let (_, write) = first(input);
+        assert!(write.contains(rival), "{input}: {write}");
+        for (all, full) in [(false, false), (true, false), (false, true)] {
+            let text = prints(input, all, full, false).replace('\n', " ");
+            assert!(text.contains(&write), "{text}");
+        }
+        let json: serde_json::Value = serde_json::from_str(&json(input)).expect("JSON");
+        let best = &json["found"][0];
+        assert!(
+            best["answer"]
+                .as_str()
+                .is_some_and(|text| text.contains(&write)),
+            "{best}"
+        );
+        assert_eq!(best["confidence"], "possible", "{input}");
+    }
 }
