@@ -100,7 +100,7 @@ def recipe(hosts, name):
     client = KazooClient(
         hosts,
         connection_retry={"max_tries": -1, "max_delay": 1},  # as the guide advises
-        # Only `Lock` and `client.retry` use this setting. The recipes' calls are sent once.
+        # Only `Lock` uses this setting. The recipes' calls are sent once.
         command_retry=KazooRetry(max_tries=-1, max_delay=0.3),
     )
     zk = derrno.ZooKeeper(client, "/receipts")
@@ -127,7 +127,8 @@ def recipe(hosts, name):
             count = int(zk.get("/locked")[0] or 0)
             zk.with_lock(lock).set("/locked", b"%d" % (count + 1))
         finally:
-            client.retry(lock.release)
+            # kazoo does not retry a throttled release, whose error would replace the outcome.
+            derrno.retry(None, "idempotent", new_session=True)(lock.release)()
 
     client.start()
     try:
