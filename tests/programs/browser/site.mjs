@@ -40,6 +40,14 @@ try {
   await page.waitForURL(/below\/(index.html)?\?q=40001/);
   // An exact match is explained and removed from the list. A partial match stays in the list.
   await answer.getByText("serialization_failure").first().waitFor();
+  // A shared name or number gets a warning, whose example selects another domain.
+  for (const shared of ["UNIMPLEMENTED", "14"]) {
+    await page.locator("#line").fill(shared);
+    const example = await answer.locator(".guess code").innerText();
+    await page.locator("#line").fill(example);
+    await answer.locator(".guess").waitFor({ state: "detached" });
+    assert.ok((await answer.locator("[data-effect=maybe_applied] .number").innerText()).startsWith(example.split(":")[0]));
+  }
   await page.locator("#line").fill("serialization_fail");
   await page.getByRole("navigation", { name: "Codes by name" }).getByRole("link", { name: /sqlstate 40001/ }).click();
   await page.waitForURL(`${at}sqlstate/serialization_failure/`);

@@ -37,11 +37,13 @@ let worker, ready = false, asked = 0, shown = 0, reading;
 
 function ask() {
   const text = line.value.trim(), found = search(text);
+  // The worker gets every exact match, so that it can warn if they disagree about the write.
+  const matches = found.filter(({ rank }) => rank === 0).map(code).join("\n");
   // An exact match is explained, and the other matches are listed.
   const [exact] = ready && found[0]?.rank === 0 ? found.splice(0, 1) : [];
   list(found);
   if (!text || (found.length > 0 && !exact)) answer.replaceChildren();
-  else if (ready) worker.postMessage({ line: exact ? code(exact) : text, id: ++asked });
+  else if (ready) worker.postMessage({ line: text, matches, id: ++asked });
 }
 
 function scan(files) {

@@ -9,11 +9,12 @@ pub(crate) fn prose(text: &str) -> Markup {
     html! { @for (i, part) in text.split('`').enumerate() { @if i % 2 == 1 { code { (part) } } @else { (part) } } }
 }
 
-/// Renders what happened, the outcome of the write, and what to do.
-pub(crate) fn sentences(answer: &Answer) -> Markup {
+/// Renders what happened, the outcome of the write, any warning about that outcome, and what to do.
+pub(crate) fn sentences(answer: &Answer, warning: Option<&str>) -> Markup {
     html! {
         p.what { (prose(&answer.what)) }
         @if !answer.write.is_empty() { p.write { (answer.write) } }
+        @if let Some(warning) = warning { p.write.guess { (prose(warning)) } }
         @if !answer.then.is_empty() { p { (prose(&answer.then)) } }
         @for text in [&answer.caveat, &answer.note] { @if !text.is_empty() { p { (prose(text)) } } }
     }

@@ -1,8 +1,8 @@
 //! Explains lines and scans logs for the start page's worker, `page/worker.js`.
 
-use derrno::Verdict;
+use derrno::{Status, Verdict};
 use derrno_codes::{Answer, words};
-use derrno_text::{Meaning, recognize};
+use derrno_text::{Meaning, ambiguity_warning, recognize};
 use maud::{Markup, html};
 
 use crate::answer::{causes, sentences, steps};
@@ -13,12 +13,7 @@ use crate::frame::link;
 #[must_use]
 pub fn explain(text: &str) -> String {
     if let Ok(code) = text.parse() {
-        return full(
-            Meaning::Status(code),
-            code.verdict(),
-            &Answer::for_code(code),
-        )
-        .into_string();
+        return explain_code(code, None);
     }
     let found = recognize(text.as_bytes());
     let Some((best, others)) = found.split_first() else {
@@ -31,13 +26,28 @@ pub fn explain(text: &str) -> String {
         ("Less likely meanings", instead.collect()),
     ];
     html! {
-        (full(best.meaning, best.verdict(), &best.answer(others, text)))
+        (full(best.meaning, best.verdict(), &best.answer(others, text), None))
         @for (heading, others) in groups.iter().filter(|group| !group.1.is_empty()) {
             h2 { (heading) }
             ul.codes { @for one in others { li { div { (title(one.meaning)) } span.what { (one.meaning.answer().summary) } } } }
         }
     }
     .into_string()
+}
+
+/// Explains the first of the codes that match a name or number, which are given one per line.
+#[must_use]
+pub fn explain_matches(lines: &str) -> String {
+    let codes: Vec<Status> = lines.lines().filter_map(|line| line.parse().ok()).collect();
+    match codes.first() {
+        Some(code) => explain_code(*code, ambiguity_warning(&codes).as_deref()),
+        None => explain(lines),
+    }
+}
+
+fn explain_code(code: Status, warning: Option<&str>) -> String {
+    let answer = Answer::for_code(code);
+    full(Meaning::Status(code), code.verdict(), &answer, warning).into_string()
 }
 
 fn title(meaning: Meaning) -> Markup {
@@ -54,7 +64,7 @@ fn title(meaning: Meaning) -> Markup {
     }
 }
 
-fn full(meaning: Meaning, verdict: Verdict, answer: &Answer) -> Markup {
+fn full(meaning: Meaning, verdict: Verdict, answer: &Answer, warning: Option<&str>) -> Markup {
     let code = match meaning {
         Meaning::Status(code) => Some(code),
         Meaning::Notice(_) => None,
@@ -62,7 +72,7 @@ fn full(meaning: Meaning, verdict: Verdict, answer: &Answer) -> Markup {
     html! {
         article.code data-effect=[(!answer.write.is_empty()).then(|| verdict.effect())] {
             h2 { (title(meaning)) }
-            (sentences(answer))
+            (sentences(answer, warning))
             @if code.is_some() && !answer.write.is_empty() { (steps(verdict)) }
             @if let Some(row) = code.and_then(|code| code.row()) { (causes(&row, answer)) }
         }
@@ -135,6 +145,14 @@ mod worker {
     extern "C" fn explain() -> usize {
         let state = state();
         let answer = super::explain(&String::from_utf8_lossy(&state.input));
+        set_output(state, answer)
+    }
+
+    /// Explains the first of the codes in the input buffer.
+    #[unsafe(no_mangle)]
+    extern "C" fn explain_matches() -> usize {
+        let state = state();
+        let answer = super::explain_matches(&String::from_utf8_lossy(&state.input));
         set_output(state, answer)
     }
 

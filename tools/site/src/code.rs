@@ -28,7 +28,7 @@ pub(crate) fn page(row: Row, variants: &[Row]) -> String {
             h1 id=[anchor(&row)] { (row.name()) " " span.number { (number(row.status())) } }
             @if let Some(when) = words::context(row.status(), Some(row)) { p.about { (prose(&when)) } }
             @if row.is_retired() { p.retired { "No current release returns this code." } }
-            (sentences(&answer))
+            (sentences(&answer, None))
             (steps(row.verdict()))
             (causes(&row, &answer))
             (others(variants))
@@ -68,7 +68,7 @@ fn others(variants: &[Row]) -> Markup {
                 @for row in variants {
                     section.variant id=[anchor(row)] data-effect=(row.verdict().effect()) {
                         h3 { (prose(&words::context(row.status(), Some(*row)).unwrap_or_default())) }
-                        (sentences(&Answer::for_code(row.status())))
+                        (sentences(&Answer::for_code(row.status()), None))
                         @for reason in words::doubt(row.status()).iter().filter(|_| row.verdict().doubt() != Doubt::UNKNOWN) { p.about { (reason) } }
                         (steps(row.verdict()))
                     }

@@ -71,6 +71,42 @@ mod tests {
         plain
     }
 
+    /// The codes are spelled as `page/start.js` spells them.
+    #[test]
+    fn the_search_warns_if_the_matching_domains_disagree_about_the_write() {
+        let mut matches: HashMap<String, Vec<_>> = HashMap::new();
+        for (row, _) in super::tables().flat_map(super::codes) {
+            let number = crate::code::number(row.status());
+            let id = if number.is_empty() {
+                row.name()
+            } else {
+                &number
+            };
+            let code = format!("{}:{id}", row.table().name());
+            for key in row
+                .aliases()
+                .chain([row.name()])
+                .map(str::to_owned)
+                .chain([id.to_owned()])
+            {
+                matches
+                    .entry(key.to_lowercase())
+                    .or_default()
+                    .push((row, code.clone()));
+            }
+        }
+        let outcome = |row: &derrno::Row| (row.verdict().effect(), row.verdict().doubt());
+        for (key, found) in matches {
+            let (rows, codes): (Vec<_>, Vec<_>) = found.into_iter().unzip();
+            let disagrees = rows.iter().any(|row| {
+                row.table().domain() != rows[0].table().domain()
+                    && outcome(row) != outcome(&rows[0])
+            });
+            let html = crate::browser::explain_matches(&codes.join("\n"));
+            assert_eq!(html.contains("\"write guess\""), disagrees, "{key}: {html}");
+        }
+    }
+
     #[test]
     fn page_paths_are_unique_and_no_link_is_broken() {
         let all = super::pages();
