@@ -11,7 +11,8 @@
 //     DERRNO_LOG(derrno_from_errno(rc), address); // in any task or interrupt
 //
 //     struct derrno_frame frame;                  // in the task that sends or stores the log
-//     while (derrno_log_peek(&frame) && send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
+//     while (derrno_log_peek(&frame) && send_and_flush(frame.bytes, frame.size))
+//         derrno_log_confirm(&frame);             // only after the frame has left the device
 //
 // Each function acquires the port's lock internally. The functions never block, allocate memory or
 // fail. derrno's firmware guide has a tutorial.
@@ -116,6 +117,9 @@ static inline const char *derrno_log_text(const struct derrno_frame *frame,
 
 // Removes the record of a frame that has been sent or stored. Does nothing if the frame is empty or
 // was already confirmed.
+//
+// Flush the transport or wait for an acknowledgment first. If you confirm a frame that has only
+// been queued, as in a UART, a socket or an RTOS queue, its record is lost in a reset.
 static inline void derrno_log_confirm(const struct derrno_frame *frame);
 
 // Places the journal in memory that the start-up code does not clear. Zephyr and ESP-IDF provide

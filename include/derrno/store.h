@@ -10,8 +10,8 @@
 //
 //     derrno_store_save(&store);         // at startup, and then every few minutes
 //     struct derrno_frame frame;
-//     while (derrno_store_peek(&store, &frame) && send(frame.bytes, frame.size))
-//         derrno_store_confirm(&store, &frame);
+//     while (derrno_store_peek(&store, &frame) && send_and_flush(frame.bytes, frame.size))
+//         derrno_store_confirm(&store, &frame); // only after the frame has left the device
 //
 // The store is never full. When it runs out of space, it merges repeats as the journal does, and
 // keeps as many distinct records as fit in a quarter of its size, up to 4 KiB. A record takes 64 to
@@ -127,6 +127,9 @@ static inline bool derrno_store_peek(struct derrno_store *store, struct derrno_f
 // Removes the record of a frame that has been sent. Does nothing if the frame is empty or was
 // already confirmed. The call may erase half of the region. Returns 0 or an error, which you may
 // ignore: the record is removed nevertheless, but a power loss can bring it back.
+//
+// Flush the transport or wait for an acknowledgment first. If you confirm a frame that has only
+// been queued, as in a UART, a socket or an RTOS queue, its record is lost in a reset.
 static inline int derrno_store_confirm(struct derrno_store *store,
                                        const struct derrno_frame *frame);
 

@@ -303,6 +303,9 @@ impl<'a> RawJournal<'a> {
 
     /// Removes the record that [`peek`](Self::peek) returned, given its sequence number. Returns
     /// `false` and does nothing for any other number, so confirming a record twice is harmless.
+    ///
+    /// Flush the transport first. If you confirm a record that has only been queued, it is lost in
+    /// a reset.
     pub fn confirm(&self, sequence: u32) -> bool {
         let Some(span) = self.outbox_span().filter(|_| sequence == self.sequence()) else {
             return false;

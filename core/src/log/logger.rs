@@ -196,6 +196,9 @@ impl<'a> Journal<'a> {
 
     /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if
     /// the record was already removed.
+    ///
+    /// Flush the transport or wait for an acknowledgment first. If you confirm a record that has
+    /// only been queued, as in a UART, an RTT buffer or a channel, it is lost in a reset.
     pub fn confirm(&self, record: &Record) {
         self.lock(|raw| raw.confirm(record.sequence));
     }

@@ -5,7 +5,7 @@
 //! # #[cfg(feature = "logger")] {
 //! use derrno::log::ResetReason;
 //! # fn now_ms() -> u32 { 7 }
-//! # fn send(_: &[u8]) -> Result<(), ()> { Ok(()) }
+//! # fn send_and_flush(_: &[u8]) -> Result<(), ()> { Ok(()) }
 //!
 //! derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
 //!
@@ -13,7 +13,8 @@
 //! derrno::log!(derrno::codes::errno::from_errno(5), 0x48); // in any task or interrupt handler
 //!
 //! while let Some(record) = JOURNAL.peek() {
-//!     if send(&record.to_frame()).is_err() {
+//!     // Wait until the frame has left the device, because a reset loses a queued frame.
+//!     if send_and_flush(&record.to_frame()).is_err() {
 //!         break; // the record stays in the journal
 //!     }
 //!     JOURNAL.confirm(&record);

@@ -241,6 +241,10 @@ macro_rules! store {
             /// nothing if the record was already removed. Like [`save`](Self::save), it may erase
             /// half of the range.
             ///
+            /// Flush the transport or wait for an acknowledgment first. If you confirm a record
+            /// that has only been queued, as in a UART, an RTT buffer or a channel, it is lost in a
+            /// reset.
+            ///
             /// If the flash fails, the record is removed nevertheless, but a power loss can bring
             /// it back.
             pub $($async)? fn confirm(&mut self, record: &Record) {
@@ -563,13 +567,14 @@ store! {
     /// # use derrno::log::{Store, StoreError};
     /// # use embedded_storage::nor_flash::NorFlash;
     /// # derrno::journal!(JOURNAL, slots = 16, clock = || 0);
-    /// # fn send(_: &[u8]) -> Result<(), ()> { Ok(()) }
+    /// # fn send_and_flush(_: &[u8]) -> Result<(), ()> { Ok(()) }
     /// # fn run<F: NorFlash>(flash: F) -> Result<(), StoreError<F::Error>> {
     /// let mut store = Store::open(flash, 0x3_0000..0x3_4000, &JOURNAL)?;
     /// // At startup, and then every few minutes:
     /// store.save().ok(); // a failure is logged, and the loop below still sends everything
     /// while let Some(record) = store.peek() {
-    ///     if send(&record.to_frame()).is_err() {
+    ///     // Wait until the frame has left the device, because a reset loses a queued frame.
+    ///     if send_and_flush(&record.to_frame()).is_err() {
     ///         break;
     ///     }
     ///     store.confirm(&record);
