@@ -83,6 +83,8 @@ static void storage_task(void *unused) {
         // flash wear.
         vTaskDelay(pdMS_TO_TICKS(550));
         rc = derrno_store_save(&store); // if this fails, the records are sent from RAM
+
+        // board_send() returns only after the last byte has left the UART.
         while (connected && derrno_store_peek(&store, &frame) &&
                board_send(frame.bytes, frame.size))
             derrno_store_confirm(&store, &frame);

@@ -367,6 +367,28 @@ fn the_first_program_of_the_guide_runs() {
     assert_eq!(error.last_time - error.time, 200);
 }
 
+/// The program ends right after its last confirmation. The FreeRTOS example has the same driver.
+#[test]
+fn the_first_program_of_the_guide_leaves_no_byte_in_the_uart() {
+    const UART: &str = "REGISTER(0x40004000u + (offset))";
+    let (out, board) = (scratch("logger-guide-flush"), format!("{C_BOARD}/board.c"));
+    assert!(read(&board).contains(UART));
+    let slow_board = read("tests/programs/firmware/logger/slow_uart.c")
+        + &read(&board).replace(UART, "(*slow_uart(offset))");
+    write(&out, &[("main.c", &guide()[0]), ("board.c", &slow_board)]);
+    let copy = vendor_for(&out.join("main.c"), &out, "errno --log --port=cortex_m");
+    let gcc = c_compiler("cortex-m3");
+    run(Command::new(gcc.get_program())
+        .args(gcc.get_args().filter(|arg| *arg != root(&board)))
+        .args(vendored(&copy))
+        .args(words("main.c board.c -o firmware.elf"))
+        .current_dir(&out));
+
+    let frames = serial(&out.join("firmware.elf"));
+    assert_eq!(frames.last(), Some(&0), "the last frame is incomplete");
+    assert_eq!(records(&frames).len(), 2);
+}
+
 #[test]
 fn reconnect_loop_of_the_guide_survives_an_authorization_failure() {
     let out = scratch("logger-reconnect");
