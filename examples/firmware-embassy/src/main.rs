@@ -81,7 +81,8 @@ async fn main(spawner: embassy_executor::Spawner) {
         board.watchdog.feed();
         store.save().ok(); // if this fails, the records are sent from RAM
         while let Some(record) = store.peek() {
-            if board.modem.write_all(&record.to_frame()).is_err() {
+            // Without the flush, a reset would lose the bytes that are still in the UART.
+            if board.modem.write_all(&record.to_frame()).is_err() || board.modem.flush().is_err() {
                 break;
             }
             store.confirm(&record);

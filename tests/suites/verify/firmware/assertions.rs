@@ -116,8 +116,11 @@ fn with_panic_probe_through_rtt_and_defmt_print() {
     ];
     let source = "tests/programs/firmware/rust/src/bin/probe.rs";
     assert_apart(&elf, printed.as_bytes(), source, &expected);
+    let log = decoded(&elf, printed.as_bytes());
     assert_in_order(
-        &decoded(&elf, printed.as_bytes()),
+        &log,
         &["read_sensor at", "main at", "start_radio at", "main at"],
     );
+    // Two probes failed to read the first record, and the program ended right after the last.
+    assert_in_order(&log, &["RESET_POWER_ON", "read_sensor at", "boot 5"]);
 }

@@ -98,16 +98,19 @@ fn the_short_rust_examples_of_the_guide_run() {
         .map(|name| read(&format!("tests/programs/firmware/rust/src/bin/{name}.rs")))
         .concat();
     let guide = read("docs/FIRMWARE.md");
-    // The first block is the embassy application, which has a test of its own.
-    let examples: Vec<_> = guide
+    let mut examples: Vec<_> = guide
         .split("```")
         .filter_map(|block| block.strip_prefix("rust\n"))
-        .skip(1)
         .collect();
-    assert!(!examples.is_empty());
+    // The first block is the embassy application, which has a test of its own. Its loop also runs
+    // here, because that test passes without a flush.
+    let start = examples[0].find("while let").expect("the loop");
+    let end = examples[0].rfind("Timer::").expect("the pause after it");
+    examples[0] = &examples[0][start..end];
+    let unindented = |text: &str| text.lines().map(str::trim).collect::<String>();
     for example in examples {
         assert!(
-            source.contains(example),
+            unindented(&source).contains(&unindented(example)),
             "copy this example to guide.rs and call it:\n{example}"
         );
     }
@@ -120,16 +123,15 @@ fn the_short_rust_examples_of_the_guide_run() {
         printed.starts_with(warning) && guide.contains(warning),
         "{printed}"
     );
-    // The first crash is sent through defmt, and the second in binary frames.
-    for (boot, capture) in [("-- boot 1", printed.as_bytes()), ("-- boot 2", &serial)] {
-        let crash = [
-            boot,
-            "PANIC version 7",
-            "read_sensor at",
-            "the sensor is missing",
-            "from guide::poll at",
-            "main at",
-        ];
-        assert_in_order(&decoded(&program, capture), &crash);
-    }
+    // The first crash is sent through defmt, and the others in binary frames.
+    let log = decoded(&program, &[printed.as_bytes(), &serial].concat());
+    let crash = [
+        "PANIC version 7",
+        "read_sensor at",
+        "the sensor is missing",
+        "from guide::poll at",
+        "main at",
+    ];
+    assert_in_order(&log, &crash.repeat(3));
+    assert_in_order(&log, &["RESET_POWER_ON", "boot 7", "no event is missing"]);
 }

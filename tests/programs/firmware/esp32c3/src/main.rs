@@ -39,7 +39,8 @@ fn main() -> ! {
         };
         let text = &mut [0; MAX_TEXT];
         let mut line = record.encode_text(text).bytes().chain([b'\n']);
-        if line.all(|byte| console.write(&[byte]) == Ok(1)) {
+        // Without the flush, a reset would lose the bytes that are still in the UART.
+        if line.all(|byte| console.write(&[byte]) == Ok(1)) && console.flush().is_ok() {
             JOURNAL.confirm(&record);
         }
     }

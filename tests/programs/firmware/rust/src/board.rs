@@ -8,6 +8,9 @@ pub fn send(bytes: &[u8]) {
     }
 }
 
+/// Does nothing, because QEMU transmits each byte at once.
+pub fn flush() {}
+
 /// Waits for the next byte on the board's serial port.
 pub fn receive() -> u8 {
     uart::start();
@@ -226,4 +229,10 @@ pub fn start_watchdog() {
 pub fn watchdog_after(ticks: u32) {
     write(0x4000_8000, ticks); // LOAD
     write(0x4000_8008, 0b11); // CONTROL: enable the interrupt and the reset
+}
+
+/// Clears the watchdog's NMI and restarts its count.
+#[cfg(any(board = "mps2-an385", board = "mps2-an386"))]
+pub fn feed_watchdog() {
+    write(0x4000_800c, 1); // INTCLR
 }

@@ -1,7 +1,7 @@
 //! A defmt logger that writes to the serial port. Programs that use it include this file by path,
 //! because only those programs link defmt's sections.
 
-use crate::send;
+use crate::{flush, send};
 
 static mut ENCODER: defmt::Encoder = defmt::Encoder::new();
 
@@ -14,7 +14,9 @@ unsafe impl defmt::Logger for Logger {
     fn acquire() {
         unsafe { ENCODER.start_frame(send) }
     }
-    unsafe fn flush() {}
+    unsafe fn flush() {
+        flush();
+    }
     unsafe fn release() {
         unsafe { ENCODER.end_frame(send) }
     }

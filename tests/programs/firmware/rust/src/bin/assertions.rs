@@ -12,7 +12,7 @@ mod defmt_uart;
 
 use core::hint::black_box;
 
-use board::send;
+use board::{flush, send};
 use derrno::log::ResetReason;
 
 derrno::journal!(JOURNAL, slots = 24, clock = || 0);

@@ -11,7 +11,7 @@ use core::hint::black_box;
 
 use derrno::log::{MAX_FRAME, Record};
 use derrno::{Domain, Status};
-use derrno_firmware::board::send;
+use derrno_firmware::board::{flush, send};
 use derrno_firmware::{done, entry};
 
 defmt::timestamp!("{=u32}", 100_000);
