@@ -8,6 +8,20 @@ use crate::vocabulary::{Advice, Effect, Lost, Severity};
 ///
 /// Match on the family when the kind is more detailed than you need. Unlike kinds, families are
 /// never stored or transmitted, so this is a closed `enum`.
+///
+/// # Examples
+///
+/// Recognize a security problem, whichever system reports it:
+///
+/// ```
+/// use derrno::codes::{http, zookeeper};
+/// use derrno::{Family, Status};
+///
+/// let is_refused = |status: Status| status.verdict().kind().family() == Family::ACCESS;
+/// assert!(is_refused(zookeeper::from_client(-102, 0))); // NOAUTH
+/// assert!(is_refused(Status::from_code(http::UNAUTHORIZED)));
+/// assert!(!is_refused(zookeeper::from_client(-101, 0))); // NONODE
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(u8)]
 #[allow(clippy::upper_case_acronyms)] // spelled like the kinds

@@ -49,6 +49,29 @@
 //! fallback verdict, marked as [unlisted](Verdict::is_unlisted). It is never a success, and never
 //! permits a retry. No lookup allocates, locks or panics.
 //!
+//! # Without `std`
+//!
+//! Disable the default features, and enable those of your systems:
+//!
+//! ```sh
+//! cargo add derrno --no-default-features --features dqlite
+//! ```
+//!
+//! Adapters and verdicts work in the same way, and need no allocator:
+//!
+//! ```
+//! use derrno::codes::{dqlite, sqlite};
+//! use derrno::{Advice, Operation};
+//!
+//! let status = dqlite::from_failure(5, b"database is locked"); // the message can be bytes
+//! assert!(status.is(sqlite::BUSY));
+//! assert_eq!(status.verdict().advice(), Advice::BACKOFF);
+//! assert!(status.verdict().may_retry(Operation::TRANSACTION));
+//! ```
+//!
+//! To [retry](mod@retry), add the `embedded-hal-async` feature and give the loop a `Clock`, or
+//! drive a [`Request`](retry::Request) yourself. To [log](mod@log) to flash, add `store`.
+//!
 //! # Binary size
 //!
 //! [`Status::verdict`] links the verdicts of every enabled system, but no names. [`Status::name`]

@@ -2,6 +2,17 @@
 
 /// An error returned when parsing a [`Status`](crate::Status), a [`Code`](crate::Code) or the name
 /// of a verdict field fails.
+///
+/// # Examples
+///
+/// ```
+/// use derrno::codes::zookeeper;
+/// use derrno::{Code, ParseError};
+///
+/// assert_eq!("zookeeper:NONODE".parse(), Ok(zookeeper::NONODE));
+/// assert_eq!("NONODE".parse::<Code>(), Err(ParseError::NoColon));
+/// assert_eq!("zookeeper:NO_NODES".parse::<Code>(), Err(ParseError::UnknownName));
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ParseError {

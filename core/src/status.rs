@@ -244,6 +244,19 @@ pub(crate) const fn context_number(domain: Domain, byte: u8) -> u16 {
 ///
 /// Adapters set the context. The few that only the caller can know are constants in the domain's
 /// module; see [`Status::with_context`].
+///
+/// # Examples
+///
+/// A full disk is more serious if `fsync` reports it, because earlier writes may have been lost:
+///
+/// ```
+/// use derrno::codes::errno;
+/// use derrno::{Severity, Status};
+///
+/// let full = Status::from_code(errno::ENOSPC);
+/// assert_eq!(full.verdict().severity(), Severity::ERROR);
+/// assert_eq!(full.with_context(errno::FSYNC).verdict().severity(), Severity::FATAL);
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Context {
     domain: Domain,

@@ -19,6 +19,31 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 /// | 31 | unlisted: the code is not in the table, and the other fields hold the domain's fallback values |
 ///
 /// The layout and the numbers are part of the ABI and the wire format, and never change.
+///
+/// # Examples
+///
+/// After a change of leader, dqlite returns one of two errors. Only the first permits running the
+/// transaction again:
+///
+/// ```
+/// use derrno::codes::dqlite;
+/// use derrno::{Kind, Operation};
+///
+/// let operation = Operation::TRANSACTION.new_session(); // each attempt can reconnect
+///
+/// let rejected = dqlite::from_failure(10250, "not leader").verdict();
+/// assert_eq!(rejected.kind(), Kind::NOT_LEADER);
+/// assert!(!rejected.in_doubt());
+/// assert!(rejected.may_retry(operation));
+///
+/// let interrupted = dqlite::from_failure(10506, "leadership lost").verdict();
+/// assert_eq!(interrupted.kind(), Kind::LEADERSHIP_LOST);
+/// assert!(interrupted.in_doubt());
+/// assert!(!interrupted.may_retry(operation));
+/// ```
+///
+/// [`Advice`], [`Effect`] and [`Lost`] show how to act on a verdict, and [`bits`](Self::bits) shows
+/// how to store one.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 #[repr(transparent)]
 pub struct Verdict(u32);
@@ -39,6 +64,14 @@ impl Verdict {
 
     /// Creates a verdict with the default advice, effect, severity and lost resource for `kind`,
     /// and an unknown origin.
+    ///
+    /// ```
+    /// use derrno::{Effect, Kind, Lost, Verdict};
+    ///
+    /// // A timeout in a protocol of your own, after which the connection cannot be reused.
+    /// const NO_REPLY: Verdict = Verdict::from_kind(Kind::TIMEOUT).with_lost(Lost::LINK);
+    /// assert_eq!(NO_REPLY.effect(), Effect::MAYBE_APPLIED);
+    /// ```
     #[must_use]
     pub const fn from_kind(kind: Kind) -> Verdict {
         let (advice, effect, severity, lost) = kind.defaults();
@@ -145,6 +178,19 @@ impl Verdict {
     }
 
     /// Returns the bits, for storage or transmission.
+    ///
+    /// ```
+    /// use derrno::Verdict;
+    /// use derrno::codes::dqlite;
+    ///
+    /// let verdict = dqlite::from_failure(10506, "leadership lost").verdict();
+    /// let stored: [u8; 4] = verdict.bits().to_le_bytes();
+    ///
+    /// // The reader does not need the `dqlite` feature.
+    /// let loaded = Verdict::from_bits(u32::from_le_bytes(stored));
+    /// assert_eq!(loaded, verdict);
+    /// assert!(loaded.in_doubt());
+    /// ```
     #[must_use]
     pub const fn bits(self) -> u32 {
         self.0
@@ -217,6 +263,15 @@ impl Verdict {
 
     /// Returns whether the code is missing from the table. If so, the other fields hold the
     /// domain's fallback values.
+    ///
+    /// ```
+    /// use derrno::Operation;
+    /// use derrno::codes::zookeeper;
+    ///
+    /// let verdict = zookeeper::from_client(-999, 0).verdict(); // perhaps from a newer server
+    /// assert!(verdict.is_unlisted() && verdict.in_doubt());
+    /// assert!(!verdict.may_retry(Operation::READ));
+    /// ```
     #[must_use]
     pub const fn is_unlisted(self) -> bool {
         self.0 & Verdict::UNLISTED != 0

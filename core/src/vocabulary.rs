@@ -144,6 +144,27 @@ closed_fields! {
     ///
     /// The effect assumes that the request was a write. It belongs to a status, not to a code: the
     /// message, the context and the [`Facts`](crate::Facts) of a call can change it either way.
+    ///
+    /// # Examples
+    ///
+    /// An effect describes one attempt. After several, use the [`Outcome`](crate::retry::Outcome)
+    /// of the whole request instead.
+    ///
+    /// ```
+    /// use derrno::codes::dqlite;
+    /// use derrno::{Effect, Facts};
+    ///
+    /// let locked = dqlite::from_failure(5, "database is locked");
+    /// assert_eq!(locked.verdict().effect(), Effect::NOT_APPLIED);
+    ///
+    /// // The next leader may still commit this write, so do not report it as failed.
+    /// let interrupted = dqlite::from_failure(10506, "leadership lost");
+    /// assert_eq!(interrupted.verdict().effect(), Effect::MAYBE_APPLIED);
+    ///
+    /// // If the client resends by itself, a rejection says nothing about the first copy.
+    /// let resent = locked.with_facts(Facts::RESENT);
+    /// assert_eq!(resent.verdict().effect(), Effect::MAYBE_APPLIED);
+    /// ```
     Effect {
         /// Not applicable, because nothing failed.
         0 NONE "none"
@@ -157,6 +178,19 @@ closed_fields! {
     }
 
     /// How severe an error is.
+    ///
+    /// # Examples
+    ///
+    /// Severities are ordered, so they can be compared with a threshold:
+    ///
+    /// ```
+    /// use derrno::codes::dqlite;
+    /// use derrno::{Severity, Status};
+    ///
+    /// let needs_alert = |status: Status| status.verdict().severity() >= Severity::ERROR;
+    /// assert!(!needs_alert(dqlite::from_failure(5, "database is locked")));
+    /// assert!(needs_alert(dqlite::from_failure(11, "database disk image is malformed")));
+    /// ```
     Severity {
         /// Part of normal operation.
         0 INFO "info"
@@ -171,6 +205,39 @@ closed_fields! {
 
 open_fields! {
     /// What the caller should do.
+    ///
+    /// The advice says how to retry, but not whether that is safe, so also ask
+    /// [`may_retry`](crate::Verdict::may_retry). Before any retry, replace what was [`Lost`]. If
+    /// you stop, the [`Effect`] says whether this attempt may have been applied.
+    ///
+    /// ```
+    /// use derrno::codes::zookeeper;
+    /// use derrno::{Advice, Operation, Status};
+    ///
+    /// fn next_step(status: Status, operation: Operation) -> &'static str {
+    ///     let verdict = status.verdict();
+    ///     match (verdict.advice(), verdict.may_retry(operation)) {
+    ///         (Advice::NONE, _) => "proceed",
+    ///         (Advice::RETRY_NOW, true) => "resend",
+    ///         (Advice::BACKOFF, true) => "wait and resend",
+    ///         (Advice::REFRESH, true) => "wait, find the leader and resend",
+    ///         (Advice::RECONNECT, true) => "reconnect and resend",
+    ///         (Advice::REDO, true) => "read again and rerun",
+    ///         (Advice::CONTINUE, true) => "call the same function again",
+    ///         (Advice::FIX_REQUEST, _) => "stop and ask the caller for a change",
+    ///         (Advice::FIX_CONFIG, _) => "stop and alert an operator",
+    ///         _ => "stop", // `STOP`, an unsafe retry, or advice from a later release
+    ///     }
+    /// }
+    ///
+    /// let throttled = zookeeper::from_client(-127, 0); // THROTTLEDOP
+    /// assert_eq!(next_step(throttled, Operation::SINGLE_WRITE), "wait and resend");
+    ///
+    /// let disconnected = zookeeper::from_client(-4, 0); // CONNECTIONLOSS
+    /// assert_eq!(next_step(disconnected, Operation::READ), "reconnect and resend");
+    /// assert_eq!(next_step(disconnected, Operation::SINGLE_WRITE), "stop");
+    /// assert!(disconnected.verdict().in_doubt());
+    /// ```
     Advice 4 {
         /// No action is needed.
         0 NONE "none"
@@ -197,6 +264,20 @@ open_fields! {
     }
 
     /// The component that reported an error.
+    ///
+    /// Use it to decide where to investigate, or to label a metric. Only the [`Effect`] says
+    /// whether a write was applied.
+    ///
+    /// ```
+    /// use derrno::Origin;
+    /// use derrno::codes::dqlite;
+    ///
+    /// let full = dqlite::from_failure(13, "database or disk is full").verdict();
+    /// assert_eq!(full.origin(), Origin::STORAGE);
+    ///
+    /// let moved = dqlite::from_failure(10250, "not leader").verdict();
+    /// assert_eq!(moved.origin().name(), "cluster");
+    /// ```
     Origin 4 {
         /// The origin is unknown.
         0 UNKNOWN "unknown"
@@ -223,6 +304,15 @@ open_fields! {
     /// was lost: the handle reconnects by itself and keeps its session, including its ephemeral
     /// nodes and locks. An application that closes the handle and opens another one releases those
     /// locks.
+    ///
+    /// ```
+    /// use derrno::codes::zookeeper;
+    /// use derrno::{Lost, Status};
+    ///
+    /// let needs_new_session = |status: Status| status.verdict().lost().includes(Lost::SESSION);
+    /// assert!(!needs_new_session(zookeeper::from_client(-4, 0))); // CONNECTIONLOSS
+    /// assert!(needs_new_session(zookeeper::from_client(-112, 0))); // SESSIONEXPIRED
+    /// ```
     Lost 4 {
         /// Nothing was lost. The request can be retried on the same connection.
         0 NOTHING "nothing"

@@ -9,6 +9,27 @@ pub const MAX_ARGS: usize = 4;
 /// A value that can be logged as an argument: an integer of at most 32 bits, a `bool` or a `char`.
 ///
 /// On a 64-bit host, `usize` and `isize` are truncated to 32 bits.
+///
+/// # Examples
+///
+/// Implement it to pass a type of your own to `log!`:
+///
+/// ```
+/// use derrno::log::{Arg, Args};
+///
+/// #[derive(Clone, Copy)]
+/// struct Celsius(i8);
+///
+/// impl Arg for Celsius {
+///     const SIGNED: bool = true;
+///
+///     fn to_word(self) -> u32 {
+///         self.0.to_word()
+///     }
+/// }
+///
+/// assert!(Args::new([]).with(Celsius(-40)).values().eq([-40]));
+/// ```
 #[diagnostic::on_unimplemented(
     message = "`{Self}` cannot be logged",
     note = "convert it to an integer of at most 32 bits"

@@ -44,6 +44,30 @@ pub(super) const fn stack(index: usize) -> Status {
 }
 
 /// The reason for the last reset. Read it from your microcontroller's reset status register.
+///
+/// # Examples
+///
+/// ```
+/// # #[cfg(feature = "logger")] {
+/// use derrno::log::ResetReason;
+/// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
+/// # const POWER_ON: u32 = 1;
+/// # const WATCHDOG: u32 = 2;
+/// # fn read_and_clear_reset_flags() -> u32 { POWER_ON }
+///
+/// const VERSION: u32 = 0x0102;
+/// let reason = match read_and_clear_reset_flags() {
+///     flags if flags & POWER_ON != 0 => ResetReason::PowerOn,
+///     flags if flags & WATCHDOG != 0 => ResetReason::Watchdog,
+///     _ => ResetReason::Unknown,
+/// };
+/// JOURNAL.log_boot(reason, VERSION);
+///
+/// let record = JOURNAL.peek().unwrap();
+/// assert!(record.status.is(derrno::codes::boot::RESET_POWER_ON));
+/// assert_eq!(record.firmware.version, VERSION);
+/// # }
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum ResetReason {

@@ -8,6 +8,20 @@ use super::journal::{Header, MAX_SLOTS, RawJournal, Slot};
 use super::record::Record;
 
 /// A journal that was found in a dump.
+///
+/// # Examples
+///
+/// Print the errors that a device had not yet sent, from RAM that a debugger has saved:
+///
+/// ```no_run
+/// let ram = std::fs::read("ram.bin")?;
+/// for dump in derrno::log::dump::find(&ram) {
+///     for record in dump.records.iter().filter(|record| !record.is_attachment()) {
+///         println!("{} (count: {})", record.status, record.count);
+///     }
+/// }
+/// # Ok::<(), std::io::Error>(())
+/// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Dump {

@@ -12,6 +12,8 @@ use super::record::{MAX_SHAPE, Record};
 pub const MAX_FRAME: usize = 135;
 
 /// A frame, ready to send.
+///
+/// [`Record::to_frame`] creates it; see the [module's example](super).
 #[cfg(feature = "heapless")]
 pub type Frame = heapless::Vec<u8, MAX_FRAME>;
 
@@ -36,6 +38,28 @@ fn crc_step(crc: u32, byte: u8) -> u32 {
 }
 
 /// An error returned when decoding a frame, or a record without one, fails.
+///
+/// # Examples
+///
+/// Read the records from a UART that also carries text:
+///
+/// ```
+/// use derrno::codes::dqlite;
+/// use derrno::log::{FrameError, MAX_FRAME, Record};
+///
+/// let sent = Record::new(dqlite::from_failure(5, "database is locked"), 1234, []);
+/// let stream = [b"booting\n", sent.encode_frame(&mut [0; MAX_FRAME])].concat();
+///
+/// let (mut records, mut unreadable) = (Vec::new(), 0);
+/// for chunk in stream.split(|byte| *byte == 0) {
+///     match Record::from_frame(chunk) {
+///         Ok(record) => records.push(record),
+///         Err(FrameError::Foreign) => {} // other output
+///         Err(FrameError::Corrupt | FrameError::NewerVersion) => unreadable += 1,
+///     }
+/// }
+/// assert_eq!((records, unreadable), (vec![sent], 0));
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FrameError {
     /// The bytes do not end with derrno's frame trailer. They may be text, a defmt frame or a

@@ -35,6 +35,37 @@ pub(super) static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 /// takes longer, because it verifies the records.
 ///
 /// [critical section]: https://docs.rs/critical-section
+///
+/// # Examples
+///
+/// Log errors, and send them over a UART. To keep them across a power loss, send them through a
+/// `Store` instead.
+///
+/// ```
+/// use derrno::codes::dqlite;
+/// use derrno::log::{Record, ResetReason};
+/// # fn now_ms() -> u32 { 7 }
+/// # use std::io::Write;
+/// # let mut uart = std::io::BufWriter::new(Vec::new());
+///
+/// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
+/// JOURNAL.log_boot(ResetReason::PowerOn, 0x0102);
+///
+/// let locked = dqlite::from_failure(5, "database is locked");
+/// derrno::log!(locked);
+///
+/// while let Some(record) = JOURNAL.peek() {
+///     uart.write_all(&record.to_frame())?; // after an error, the record stays in the journal
+///     uart.flush()?; // a frame that is only queued would be lost in a reset
+///     JOURNAL.confirm(&record);
+/// }
+///
+/// // The host receives one record for the boot, and one for the error.
+/// # let received = uart.get_ref();
+/// let records: Vec<_> = received.split(|byte| *byte == 0).flat_map(Record::from_frame).collect();
+/// assert_eq!(records[1].status, locked);
+/// # Ok::<(), std::io::Error>(())
+/// ```
 #[derive(Debug)]
 pub struct Journal<'a> {
     pub(super) raw: RawJournal<'a>,

@@ -29,6 +29,8 @@ pub(super) const MAX_SHAPE: u32 = ((MAX_EXTRA_FIELDS + 1) << EXTRA_SHIFT) - 1;
 pub(super) const EACH_ARG: u32 = 0xf;
 
 /// The firmware that logged an event.
+///
+/// The [example for `ResetReason`](super::ResetReason#examples) sets the version and reads it back.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Firmware {
     /// The application's version number, or 0 if the event precedes `log_boot`.

@@ -34,6 +34,8 @@ const ALL_CONFIRMED: u32 = 0xffff;
 
 /// An error from a [`Store`] or an [`AsyncStore`]. After a failed save, the store remains usable,
 /// and no record is lost unless it holds more distinct records than it [promises to keep](Store).
+///
+/// The [example for `Store`](Store#examples) shows where it can occur.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 #[non_exhaustive]
@@ -609,6 +611,58 @@ store! {
     /// not a power loss. Of the calls that need an erase, only the 1st, 2nd, 4th, 8th and so on try
     /// it, at most 65,536 calls apart, until the erased half has been put to use. That count also
     /// survives a reset.
+    ///
+    /// # Examples
+    ///
+    /// The driver implements [`NorFlash`] from embedded-storage 0.3. The range consists of the
+    /// driver's offsets, which need not be addresses. **The store erases that range**, so keep the
+    /// program out of it in your linker script.
+    ///
+    /// This test shows that a saved record survives a power loss. To run it on a host, enable the
+    /// `std` feature of the `critical-section` crate.
+    ///
+    /// ```
+    /// use derrno::codes::dqlite;
+    /// use derrno::log::{Journal, Memory, Store};
+    /// # use embedded_storage::nor_flash::*;
+    /// # struct Flash(Vec<u8>);
+    /// # impl ErrorType for Flash { type Error = NorFlashErrorKind; }
+    /// # impl ReadNorFlash for Flash {
+    /// #     const READ_SIZE: usize = 1;
+    /// #     fn capacity(&self) -> usize { self.0.len() }
+    /// #     fn read(&mut self, at: u32, bytes: &mut [u8]) -> Result<(), Self::Error> {
+    /// #         Ok(bytes.copy_from_slice(&self.0[at as usize..][..bytes.len()]))
+    /// #     }
+    /// # }
+    /// # impl NorFlash for Flash {
+    /// #     const WRITE_SIZE: usize = 4;
+    /// #     const ERASE_SIZE: usize = 0x1000;
+    /// #     fn erase(&mut self, from: u32, to: u32) -> Result<(), Self::Error> {
+    /// #         Ok(self.0[from as usize..to as usize].fill(0xff))
+    /// #     }
+    /// #     fn write(&mut self, at: u32, bytes: &[u8]) -> Result<(), Self::Error> {
+    /// #         Ok(self.0[at as usize..][..bytes.len()].copy_from_slice(bytes))
+    /// #     }
+    /// # }
+    /// # let mut flash = Flash(vec![0xff; 0x4000]);
+    /// # fn now_ms() -> u32 { 7 }
+    ///
+    /// const LOG_PAGES: core::ops::Range<u32> = 0x2000..0x4000; // two pages of 4 KiB
+    /// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
+    /// let mut store = Store::open(&mut flash, LOG_PAGES, &JOURNAL)?;
+    ///
+    /// let locked = dqlite::from_failure(5, "database is locked");
+    /// derrno::log!(locked);
+    /// assert_eq!(store.peek(), None); // the record is only in RAM
+    /// assert_eq!(store.save(), Ok(1));
+    ///
+    /// // After a power loss, the journal is empty.
+    /// let memory = Memory::<16>::new();
+    /// let journal = Journal::new(&memory, now_ms);
+    /// let mut store = Store::open(&mut flash, LOG_PAGES, &journal)?;
+    /// assert_eq!(store.peek().unwrap().status, locked);
+    /// # Ok::<(), derrno::log::StoreError<NorFlashErrorKind>>(())
+    /// ```
     Store, NorFlash, read_cell
 }
 
@@ -617,6 +671,66 @@ store! {
     ///
     /// A future may be canceled at any point, which counts as a failed write, provided that the
     /// driver finishes or aborts the canceled operation before it starts another.
+    ///
+    /// # Examples
+    ///
+    /// The driver implements [`NorFlash`](AsyncNorFlash) from embedded-storage-async 0.4.
+    /// [`Store`](Store#examples) explains the range.
+    ///
+    /// ```
+    /// use derrno::codes::dqlite;
+    /// use derrno::log::{AsyncStore, Record};
+    /// # use embedded_storage_async::nor_flash::*;
+    /// # struct Flash(Vec<u8>);
+    /// # impl ErrorType for Flash { type Error = NorFlashErrorKind; }
+    /// # impl ReadNorFlash for Flash {
+    /// #     const READ_SIZE: usize = 1;
+    /// #     fn capacity(&self) -> usize { self.0.len() }
+    /// #     async fn read(&mut self, at: u32, bytes: &mut [u8]) -> Result<(), Self::Error> {
+    /// #         Ok(bytes.copy_from_slice(&self.0[at as usize..][..bytes.len()]))
+    /// #     }
+    /// # }
+    /// # impl NorFlash for Flash {
+    /// #     const WRITE_SIZE: usize = 4;
+    /// #     const ERASE_SIZE: usize = 0x1000;
+    /// #     async fn erase(&mut self, from: u32, to: u32) -> Result<(), Self::Error> {
+    /// #         Ok(self.0[from as usize..to as usize].fill(0xff))
+    /// #     }
+    /// #     async fn write(&mut self, at: u32, bytes: &[u8]) -> Result<(), Self::Error> {
+    /// #         Ok(self.0[at as usize..][..bytes.len()].copy_from_slice(bytes))
+    /// #     }
+    /// # }
+    /// # let flash = Flash(vec![0xff; 0x4000]);
+    /// # #[derive(Default)]
+    /// # struct Uart { queued: Vec<u8>, sent: Vec<u8> }
+    /// # impl Uart {
+    /// #     async fn write_all(&mut self, b: &[u8]) -> Result<(), ()> { Ok(self.queued.extend(b)) }
+    /// #     async fn flush(&mut self) -> Result<(), ()> { Ok(self.sent.append(&mut self.queued)) }
+    /// # }
+    /// # let mut uart = Uart::default();
+    /// # fn now_ms() -> u32 { 7 }
+    ///
+    /// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
+    /// # let mut task = core::pin::pin!(async {
+    /// let mut store = AsyncStore::open(flash, 0x2000..0x4000, &JOURNAL).await.expect("a valid range");
+    ///
+    /// let locked = dqlite::from_failure(5, "database is locked");
+    /// derrno::log!(locked);
+    ///
+    /// // At startup, and then every few minutes:
+    /// store.save().await.ok(); // a failure is logged, and the loop below still sends everything
+    /// while let Some(record) = store.peek().await {
+    ///     // Flush before confirming, because a frame that is only queued would be lost in a reset.
+    ///     if uart.write_all(&record.to_frame()).await.is_err() || uart.flush().await.is_err() {
+    ///         break; // the record stays in the store
+    ///     }
+    ///     store.confirm(&record).await;
+    /// }
+    /// assert_eq!(Record::from_frame(&uart.sent).unwrap().status, locked);
+    /// # });
+    /// # let mut context = core::task::Context::from_waker(core::task::Waker::noop());
+    /// # while task.as_mut().poll(&mut context).is_pending() {}
+    /// ```
     AsyncStore, AsyncNorFlash, read_cell_async, async, await
 }
 

@@ -41,6 +41,8 @@ pub struct Tracker {
 }
 
 /// How a record relates to those before it.
+///
+/// See the [example for `Tracker`](Tracker).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Arrival {
     /// No more records are known to be missing. This is also the result for the first record and

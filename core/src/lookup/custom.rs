@@ -19,6 +19,8 @@ pub(super) fn find(domain: Domain) -> Option<&'static Table> {
 }
 
 /// An error returned when registering a table fails.
+///
+/// See the [example for `Table::register`](Table::register).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RegisterError {

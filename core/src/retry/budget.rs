@@ -16,6 +16,28 @@ const CAPACITY: u32 = 10 * TOKEN;
 /// A request that is denied a retry stops with [`StopReason::Budget`](super::StopReason::Budget),
 /// and is still verified. First attempts are never denied. **A budget makes requests give up during
 /// an outage**, so use one only if the server has many clients and can be overloaded.
+///
+/// # Examples
+///
+/// ```
+/// # #[cfg(feature = "std")] {
+/// use std::time::Duration;
+/// use derrno::Operation;
+/// use derrno::codes::zookeeper;
+/// use derrno::retry::{Budget, Retry, StopReason};
+///
+/// static BUDGET: Budget = Budget::new();
+/// let retry = Retry::new(Duration::from_secs(30), Operation::READ).budget(&BUDGET);
+/// # let retry = retry.pause(Duration::ZERO..=Duration::ZERO);
+/// let read = |_| Err::<(), _>(zookeeper::from_client(-127, 0)); // THROTTLEDOP
+///
+/// let error = retry.run(read).unwrap_err();
+/// assert_eq!((error.stop_reason, error.attempts), (StopReason::Budget, 5));
+///
+/// // Until the server recovers, each request gets only one attempt.
+/// assert_eq!(retry.run(read).unwrap_err().attempts, 1);
+/// # }
+/// ```
 #[derive(Debug, Default)]
 #[repr(transparent)]
 pub struct Budget {

@@ -11,6 +11,32 @@ use crate::{Doubt, Facts, Status};
 /// If the request failed, the [`source`](Error::source) is the error of the last attempt. If it is
 /// in doubt, the sources print that error but cannot be downcast to it, and end with a [`Doubt`].
 /// Code that searches them therefore cannot mistake the last rejection for the outcome.
+///
+/// # Examples
+///
+/// Check [`in_doubt`](Self::in_doubt) before you look at the last error. Here, the node may exist
+/// because the first attempt created it:
+///
+/// ```
+/// # #[cfg(feature = "std")] {
+/// use std::time::Duration;
+/// use derrno::codes::zookeeper::{CONNECTIONLOSS, NODEEXISTS};
+/// use derrno::{Operation, Status, retry};
+///
+/// let mut errors = [CONNECTIONLOSS, NODEEXISTS].map(Status::from_code).into_iter();
+/// let create = || Err(errors.next().unwrap());
+///
+/// let report = match retry(Duration::from_secs(30), Operation::UNIQUE, create) {
+///     Ok(()) => "created",
+///     Err(error) if error.in_doubt() => "may have been created",
+///     Err(error) if error.status.is_some_and(|last| last.is(NODEEXISTS)) => "already existed",
+///     Err(_) => "not created",
+/// };
+/// assert_eq!(report, "may have been created");
+/// # }
+/// ```
+///
+/// A [`Verification`](super::Verification) can settle such doubt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RetryError<E> {
     /// Why the loop stopped.

@@ -4,7 +4,8 @@
 //! error codes decide the rest. The [`Outcome`] takes all attempts into account.
 //!
 //! `Retry` implements the loop. It requires the `std` feature, or `embedded-hal-async` on a device.
-//! For a guide, see `docs/RETRY.md` in the repository.
+//! For a guide, see `docs/RETRY.md` in the repository. [`Verification`] shows how to write exactly
+//! once, and `Clock` shows how to run the loop on bare metal.
 //!
 //! # Without the loop
 //!

@@ -30,6 +30,25 @@ const UNSTATED_WINDOW_MS: u32 = 120_000;
 /// - `resumed` for an operation other than `UNIQUE` and `IDEMPOTENT`, or without the age of a key
 ///   that expires.
 /// - A shortest pause that exceeds the longest.
+///
+/// # Examples
+///
+/// Resume an insert that a reset interrupted, with the same primary key. The
+/// [module's example](super#without-the-loop) shows the loop that follows.
+///
+/// ```
+/// use derrno::Operation;
+/// use derrno::retry::{FOREVER, Options, Outcome, Request, Step};
+/// # let now = 0;
+///
+/// let mut options = Options::new(30_000, Operation::UNIQUE);
+/// options.dedup_window_ms = FOREVER; // the row is never deleted
+/// options.resumed = true;
+///
+/// let mut request = Request::new(&options, now);
+/// assert_eq!(request.outcome(), Outcome::InDoubt); // the earlier call may have stored it
+/// assert_eq!(request.poll(now), Step::Send);
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Options {

@@ -3,6 +3,32 @@
 use core::fmt;
 
 /// How a request ended.
+///
+/// # Examples
+///
+/// Treating *in doubt* as *failed* leads to duplicate writes, so handle all three outcomes:
+///
+/// ```
+/// use derrno::Operation;
+/// use derrno::codes::dqlite;
+/// use derrno::retry::{Failure, Options, Outcome, Request, Step};
+/// # let (now, random) = (0, 0);
+///
+/// let mut request = Request::new(&Options::new(30_000, Operation::TRANSACTION), now);
+/// assert_eq!(request.poll(now), Step::Send);
+/// let error = dqlite::from_failure(10506, "leadership lost");
+/// request.report_failure(&Failure::new(&error), None, now, random);
+///
+/// let reply = match request.poll(now) {
+///     Step::Finished(Outcome::Done) => "your order was placed",
+///     Step::Finished(Outcome::Failed) => "your order was not placed",
+///     Step::Finished(Outcome::InDoubt) => "your order may have been placed",
+///     _ => "please wait",
+/// };
+/// assert_eq!(reply, "your order may have been placed");
+/// ```
+///
+/// The retry loop returns `Ok` for *done*, and `RetryError::in_doubt` distinguishes the other two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 #[repr(u8)]
@@ -40,6 +66,26 @@ impl fmt::Display for Outcome {
 macro_rules! stop_reasons {
     ($($(#[$doc:meta])* $number:literal $variant:ident $name:literal $text:literal)*) => {
         /// The reason that a request stopped without succeeding.
+        ///
+        /// # Examples
+        ///
+        /// The reason explains why there was no further attempt. It does not say whether the
+        /// request was applied.
+        ///
+        /// ```
+        /// # #[cfg(feature = "std")] {
+        /// use std::time::Duration;
+        /// use derrno::codes::dqlite;
+        /// use derrno::retry::StopReason;
+        /// use derrno::{Operation, retry};
+        ///
+        /// let insert = || Err::<(), _>(dqlite::from_failure(10250, "not leader"));
+        /// let error = retry(Duration::from_secs(30), Operation::TRANSACTION, insert).unwrap_err();
+        ///
+        /// // If each attempt can reconnect, use `Operation::TRANSACTION.new_session()`.
+        /// assert_eq!(error.stop_reason, StopReason::SessionLost);
+        /// # }
+        /// ```
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "defmt", derive(defmt::Format))]
         #[non_exhaustive]

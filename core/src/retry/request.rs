@@ -44,6 +44,8 @@ const WAS_VERIFIED: u8 = 32;
 /// What the caller should do next; see [`Request::poll`].
 ///
 /// A later release may add a step, but returns it only to callers that opt in.
+///
+/// The [module's example](super#without-the-loop) handles each step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 #[non_exhaustive]

@@ -67,6 +67,10 @@ pub fn retry<T, E: ToStatus>(
 ///
 /// An `io::Error` does not say whether it came from connecting, so a refused connection is in doubt
 /// unless you [add `NOT_SENT`](crate::codes::errno::from_io).
+///
+/// For examples, see [`RetryError`] for handling the result, [`Attempt`] for reconnecting,
+/// [`Verification`] for writing exactly once, and [`run_async`](Self::run_async) for async code and
+/// firmware.
 #[derive(Clone, Copy)]
 pub struct Retry<'a, V = NoVerifier> {
     settings: Settings<'a>,
@@ -84,6 +88,37 @@ struct Settings<'a> {
 
 /// What `send` and `verify` need to know before they contact the server. The loop does not
 /// reconnect, so they must replace what was lost unless the client library does that by itself.
+///
+/// # Examples
+///
+/// Follow a dqlite cluster to its new leader. A request knows nothing of what an earlier one lost,
+/// so if the result is an error, do not reuse the connection.
+///
+/// ```
+/// # #[cfg(feature = "std")] {
+/// use std::time::Duration;
+/// use derrno::retry::Retry;
+/// use derrno::{Facts, Lost, Operation};
+/// # use derrno::{Status, codes::dqlite};
+/// # struct Connection { is_leader: bool }
+/// # impl Connection {
+/// #     fn exec(&mut self, _: &str) -> Result<(), Status> {
+/// #         if self.is_leader { Ok(()) } else { Err(dqlite::from_failure(10250, "not leader")) }
+/// #     }
+/// # }
+/// # fn connect_to_leader() -> Result<Connection, Status> { Ok(Connection { is_leader: true }) }
+/// # let mut connection = Connection { is_leader: false };
+///
+/// let retry = Retry::new(Duration::from_secs(30), Operation::TRANSACTION.new_session());
+/// let result = retry.run(|attempt| {
+///     if attempt.lost_leader || attempt.lost.includes(Lost::LINK) {
+///         connection = connect_to_leader().map_err(|error| error.with_facts(Facts::NOT_SENT))?;
+///     }
+///     connection.exec("UPDATE visits SET n = n + 1").map(|()| attempt.number)
+/// });
+/// assert_eq!(result, Ok(2)); // the first attempt failed with "not leader"
+/// # }
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Attempt {
@@ -122,6 +157,8 @@ impl<T, E, F: FnMut(Attempt) -> Result<Verification<T>, E>> Verifier<T, E> for F
 
 /// The function that was passed to [`Retry::verify_with`], if any, for an async loop. Use this only
 /// as a bound.
+///
+/// See the [example for `Retry::run_async`](Retry::run_async).
 pub trait AsyncVerifier<T, E> {
     #[doc(hidden)]
     type Future: Future<Output = Result<Verification<T>, E>>;
@@ -309,6 +346,54 @@ impl<'a, V> Retry<'a, V> {
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
+    ///
+    /// # Examples
+    ///
+    /// Insert a row, and look for its ID if the insert is in doubt. This does not need `std`.
+    ///
+    /// Both closures return the same value and error types. They share the client, so if its
+    /// methods take `&mut self`, put it in a `RefCell` or an async mutex. They never run at the
+    /// same time.
+    ///
+    /// ```
+    /// use core::time::Duration;
+    /// use derrno::retry::{Clock, Retry, RetryError, Verification};
+    /// use derrno::{Operation, Status};
+    /// # #[derive(Default)]
+    /// # struct Client(core::cell::RefCell<Vec<u128>>);
+    /// # impl Client {
+    /// #     async fn insert(&self, id: u128) -> Result<(), Status> {
+    /// #         self.0.borrow_mut().push(id);
+    /// #         Err(derrno::codes::dqlite::from_failure(10506, "leadership lost"))
+    /// #     }
+    /// #     async fn contains(&self, id: u128) -> Result<bool, Status> {
+    /// #         Ok(self.0.borrow().contains(&id))
+    /// #     }
+    /// #     fn rows(&self) -> usize { self.0.borrow().len() }
+    /// # }
+    ///
+    /// // This client reconnects by itself, but never resends. To reconnect yourself, see `Attempt`.
+    /// async fn order(db: &Client, clock: impl Clock, id: u128) -> Result<(), RetryError<Status>> {
+    ///     Retry::new(Duration::from_secs(30), Operation::TRANSACTION.new_session())
+    ///         .verify_with(|_| async move {
+    ///             let is_stored = db.contains(id).await?;
+    ///             Ok(if is_stored { Verification::Found(()) } else { Verification::NotFound })
+    ///         })
+    ///         .run_async(clock, |_| db.insert(id))
+    ///         .await
+    /// }
+    ///
+    /// # #[cfg(feature = "std")] {
+    /// # let (db, clock, random_id) = (Client::default(), |_: Duration| async {}, || 7);
+    /// # let mut task = core::pin::pin!(async {
+    /// // dqlite stores the row, but responds with "leadership lost".
+    /// assert_eq!(order(&db, clock, random_id()).await, Ok(()));
+    /// assert_eq!(db.rows(), 1);
+    /// # });
+    /// # let mut context = core::task::Context::from_waker(core::task::Waker::noop());
+    /// # while task.as_mut().poll(&mut context).is_pending() {}
+    /// # }
+    /// ```
     pub async fn run_async<T, E, F>(
         self,
         clock: impl Clock,

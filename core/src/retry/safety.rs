@@ -10,6 +10,42 @@ use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost};
 
 /// The answer to the question of whether a request in doubt was applied.
+///
+/// # Examples
+///
+/// Store an ID of the request with the write, and read it back. Never compare the data, because
+/// another client can write the same value. This example requires that nobody deletes or overwrites
+/// the node during the call.
+///
+/// ```
+/// # #[cfg(feature = "std")] {
+/// use std::{cell::Cell, time::Duration};
+/// use derrno::codes::zookeeper::{CONNECTIONLOSS, NODEEXISTS};
+/// use derrno::retry::{Retry, Verification};
+/// use derrno::{Operation, Status};
+/// # fn random_id() -> u128 { 7 }
+///
+/// let id = random_id(); // chosen once, before the first attempt
+/// let node = Cell::new(None); // a server that loses its first response
+/// let create = |_| {
+///     if node.get().is_some() {
+///         return Err(Status::from_code(NODEEXISTS));
+///     }
+///     node.set(Some(id));
+///     Err(Status::from_code(CONNECTIONLOSS))
+/// };
+/// let read_back = |_| match node.get() {
+///     Some(stored) if stored == id => Ok(Verification::Found(())),
+///     Some(_) => Ok(Verification::RuledOut), // another client created the node first
+///     None => Ok(Verification::NotFound),    // the write may still arrive
+/// };
+///
+/// let retry = Retry::new(Duration::from_secs(30), Operation::UNIQUE);
+/// assert_eq!(retry.verify_with(read_back).run(create), Ok(()));
+/// # }
+/// ```
+///
+/// `Retry::run_async` has an example that does not need `std`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 pub enum Verification<T = ()> {

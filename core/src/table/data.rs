@@ -12,9 +12,37 @@ use crate::verdict::Verdict;
 ///
 /// Referring to a table links all its columns, including names and messages. The methods of
 /// [`Status`](crate::Status) and [`Domain`] link only the columns that they read.
+///
+/// # Examples
+///
+/// List the ZooKeeper errors that leave a write in doubt:
+///
+/// ```
+/// use derrno::{Domain, Table};
+///
+/// let table = Table::for_domain(Domain::ZOOKEEPER).unwrap();
+/// let in_doubt = table.rows().filter(|row| row.verdict().in_doubt());
+/// let names: Vec<_> = in_doubt.map(|row| row.name()).collect();
+/// assert!(names.contains(&"CONNECTIONLOSS") && !names.contains(&"NONODE"));
+/// ```
 pub struct Table(pub(super) Data);
 
 /// A row of a table, which describes one code.
+///
+/// # Examples
+///
+/// Explain an error to a user. To decide what to do, use the verdict of the status, because that of
+/// the row ignores the [facts](crate::Facts) of the call.
+///
+/// ```
+/// use derrno::codes::zookeeper;
+///
+/// let row = zookeeper::from_client(-111, 0).row().unwrap();
+/// assert_eq!(row.name(), "NOTEMPTY");
+/// assert_eq!(row.message(), "the node still has children; delete them first");
+///
+/// assert_eq!(zookeeper::from_client(-999, 0).row(), None); // an unlisted code
+/// ```
 #[derive(Clone, Copy)]
 pub struct Row {
     pub(super) table: &'static Table,

@@ -20,6 +20,18 @@ use crate::generated::fluss::from_client;
 /// | `First` | LimitScanResponse, ScanKvResponse, PbCommitLakeTableSnapshotRespForTable, PbPrepareLakeTableRespForTable, PbTableStatsRespForBucket; ErrorResponse |
 /// | `Second` | PbListOffsetsRespForBucket, PbNotifyLeaderAndIsrRespForBucket, PbStopReplicaRespForBucket, PbCreateAclRespInfo, PbDropAclsFilterResult, PbDropAclsMatchingAcl |
 /// | `Third` | PbProduceLogRespForBucket, PbFetchLogRespForBucket, PbPutKvRespForBucket, PbLookupRespForBucket, PbPrefixLookupRespForBucket, PbAdjustIsrRespForBucket |
+///
+/// # Examples
+///
+/// ```
+/// use derrno::codes::fluss;
+/// use derrno::wire::Decoded;
+/// use derrno::wire::fluss::{CodeField, item};
+///
+/// let bucket = [0x10, 0, 0x18, 12]; // a PbPutKvRespForBucket with 12 in field 3
+/// let Decoded::Failed(error) = item(&bucket, CodeField::Third) else { panic!() };
+/// assert!(error.status.is(fluss::NOT_LEADER_OR_FOLLOWER));
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 #[non_exhaustive]

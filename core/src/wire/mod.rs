@@ -37,6 +37,35 @@ pub mod zookeeper;
 use crate::status::Status;
 
 /// The result of decoding a message.
+///
+/// # Examples
+///
+/// Find the errors in the bytes that have arrived from a NATS server. This connection has no
+/// subscriptions, so no line is followed by a payload.
+///
+/// ```
+/// use derrno::Kind;
+/// use derrno::wire::{Decoded, nats};
+///
+/// let mut input = &b"+OK\r\n-ERR 'Authorization Violation'\r\n"[..];
+/// let mut errors = Vec::new();
+/// loop {
+///     let length = match nats::line(input) {
+///         Decoded::NotAnError(length) => length,
+///         Decoded::Failed(error) => {
+///             errors.push(error);
+///             error.length
+///         }
+///         Decoded::Incomplete(_) => break, // keep the rest of `input`, and read more
+///         Decoded::Malformed(offset) => return Err(offset), // close the connection
+///     };
+///     input = &input[length..];
+/// }
+/// assert_eq!(errors[0].status.verdict().kind(), Kind::UNAUTHENTICATED);
+/// assert_eq!(errors[0].message, b"Authorization Violation");
+/// assert!(errors[0].closes);
+/// # Ok::<(), usize>(())
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decoded<'a> {
     /// A complete message that is not an error. The value is its length in bytes.
@@ -52,6 +81,8 @@ pub enum Decoded<'a> {
 }
 
 /// An error that a peer sent.
+///
+/// See the [example for `Decoded`](Decoded#examples).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PeerError<'a> {

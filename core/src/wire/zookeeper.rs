@@ -189,6 +189,8 @@ fn decode_multi(bytes: &[u8], transaction: bool) -> Result<Decoded<'_>, Decoded<
 }
 
 /// The result of one operation of a multi.
+///
+/// See the [example for `results`](results#examples).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OpResult {
@@ -202,6 +204,26 @@ pub struct OpResult {
 /// true) or a multiRead.
 ///
 /// It stops at the end marker or at the first invalid byte.
+///
+/// # Examples
+///
+/// Find the operation that made a transaction fail:
+///
+/// ```
+/// use derrno::codes::zookeeper;
+/// use derrno::wire::Decoded;
+/// use derrno::wire::zookeeper::{multi, results};
+/// # let result = |err: i32| [&[255; 4][..], &[0], &err.to_be_bytes(), &err.to_be_bytes()].concat();
+/// # let end = vec![255, 255, 255, 255, 1, 255, 255, 255, 255];
+/// # let body = [vec![0; 16], result(0), result(-110), result(-2), end].concat();
+/// # let frame = [&(body.len() as u32).to_be_bytes()[..], &body].concat();
+///
+/// // `frame` is the reply to three creates. The second node already exists.
+/// let Decoded::Failed(error) = multi(&frame) else { panic!() };
+/// assert!(error.status.is(zookeeper::NODEEXISTS));
+/// assert_eq!(results(error.detail, true).position(|op| op.status == error.status), Some(1));
+/// assert!(results(error.detail, true).all(|op| op.failed));
+/// ```
 #[must_use]
 pub fn results(body: &[u8], transaction: bool) -> Results<'_> {
     Results {
@@ -212,6 +234,8 @@ pub fn results(body: &[u8], transaction: bool) -> Results<'_> {
 }
 
 /// An iterator over the results of a multi, created by [`results`].
+///
+/// See that function's [example](results#examples).
 #[derive(Clone)]
 pub struct Results<'a> {
     input: Bytes<'a>,

@@ -347,6 +347,24 @@ impl Checksum {
 ///
 /// `journal!` declares one for you. Every bit pattern is valid, so it can be placed in RAM that the
 /// startup code does not initialize.
+///
+/// # Examples
+///
+/// In a test, simulate a reset by creating a second journal in the same memory:
+///
+/// ```
+/// # #[cfg(feature = "logger")] {
+/// use derrno::log::{Args, Journal, Memory};
+/// use derrno::{Severity, no_response};
+///
+/// let memory = Memory::<4>::new();
+/// Journal::new(&memory, || 0).log(no_response(), Severity::WARNING, 0, Args::new([]));
+///
+/// let after_reset = Journal::new(&memory, || 0);
+/// assert_eq!(after_reset.boot_count(), 2);
+/// assert_eq!(after_reset.peek().unwrap().status, no_response());
+/// # }
+/// ```
 #[derive(Debug)]
 #[repr(C)]
 pub struct Memory<const N: usize> {
