@@ -47,7 +47,7 @@ pub(super) const fn stack(index: usize) -> Status {
 ///
 /// # Examples
 ///
-/// ```
+/// ```standalone_crate
 /// # #[cfg(feature = "logger")] {
 /// use derrno::log::ResetReason;
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);

@@ -41,7 +41,7 @@ pub(super) static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 /// Log errors, and send them over a UART. To keep them across a power loss, send them through a
 /// `Store` instead.
 ///
-/// ```
+/// ```standalone_crate
 /// use derrno::codes::dqlite;
 /// use derrno::log::{Record, ResetReason};
 /// # fn now_ms() -> u32 { 7 }
@@ -265,7 +265,7 @@ pub trait LogErr: Sized {
     /// Logs the error, if there is one, along with the current call site. Returns the result
     /// unchanged.
     ///
-    /// ```
+    /// ```standalone_crate
     /// use derrno::log::LogErr;
     /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
     /// # fn read_sensor() -> Result<u16, derrno::Status> { Err(derrno::codes::errno::from_errno(5)) }

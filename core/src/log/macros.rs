@@ -3,7 +3,7 @@
 
 /// Declares the program's [`Journal`](crate::log::Journal), which [`log!`](crate::log!) writes to.
 ///
-/// ```
+/// ```standalone_crate
 /// # fn now_ms() -> u32 { 0 }
 /// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
 /// ```
@@ -77,7 +77,7 @@ macro_rules! journal {
 /// site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeated errors are merged
 /// based on their code alone.
 ///
-/// ```
+/// ```standalone_crate
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
 /// let (error, address, length) = (derrno::codes::errno::from_errno(5), 0x48u8, 2usize);
 /// derrno::log!(error, address, length);

@@ -1,7 +1,7 @@
 //! An error log for firmware. The device stores and sends numbers, and `derrno decode` turns them
 //! into text.
 //!
-//! ```
+//! ```standalone_crate
 //! # #[cfg(feature = "logger")] {
 //! use derrno::log::ResetReason;
 //! # fn now_ms() -> u32 { 7 }

@@ -565,7 +565,7 @@ store! {
     /// A queue of records in NOR flash, which sits between a [`Journal`] and the link to the host.
     /// For an async driver, use [`AsyncStore`].
     ///
-    /// ```
+    /// ```standalone_crate
     /// # use derrno::log::{Store, StoreError};
     /// # use embedded_storage::nor_flash::NorFlash;
     /// # derrno::journal!(JOURNAL, slots = 16, clock = || 0);
@@ -621,7 +621,7 @@ store! {
     /// This test shows that a saved record survives a power loss. To run it on a host, enable the
     /// `std` feature of the `critical-section` crate.
     ///
-    /// ```
+    /// ```standalone_crate
     /// use derrno::codes::dqlite;
     /// use derrno::log::{Journal, Memory, Store};
     /// # use embedded_storage::nor_flash::*;
@@ -677,7 +677,7 @@ store! {
     /// The driver implements [`NorFlash`](AsyncNorFlash) from embedded-storage-async 0.4.
     /// [`Store`](Store#examples) explains the range.
     ///
-    /// ```
+    /// ```standalone_crate
     /// use derrno::codes::dqlite;
     /// use derrno::log::{AsyncStore, Record};
     /// # use embedded_storage_async::nor_flash::*;
