@@ -703,16 +703,18 @@ store! {
     /// # let flash = Flash(vec![0xff; 0x4000]);
     /// # #[derive(Default)]
     /// # struct Uart { queued: Vec<u8>, sent: Vec<u8> }
+    /// # type Sent = Result<(), ()>;
     /// # impl Uart {
-    /// #     async fn write_all(&mut self, b: &[u8]) -> Result<(), ()> { Ok(self.queued.extend(b)) }
-    /// #     async fn flush(&mut self) -> Result<(), ()> { Ok(self.sent.append(&mut self.queued)) }
+    /// #     async fn write_all(&mut self, b: &[u8]) -> Sent { Ok(self.queued.extend(b)) }
+    /// #     async fn flush(&mut self) -> Sent { Ok(self.sent.append(&mut self.queued)) }
     /// # }
     /// # let mut uart = Uart::default();
     /// # fn now_ms() -> u32 { 7 }
     ///
     /// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
     /// # let mut task = core::pin::pin!(async {
-    /// let mut store = AsyncStore::open(flash, 0x2000..0x4000, &JOURNAL).await.expect("a valid range");
+    /// const LOG_PAGES: core::ops::Range<u32> = 0x2000..0x4000; // two pages of 4 KiB
+    /// let mut store = AsyncStore::open(flash, LOG_PAGES, &JOURNAL).await.expect("a valid range");
     ///
     /// let locked = dqlite::from_failure(5, "database is locked");
     /// derrno::log!(locked);
@@ -720,7 +722,7 @@ store! {
     /// // At startup, and then every few minutes:
     /// store.save().await.ok(); // a failure is logged, and the loop below still sends everything
     /// while let Some(record) = store.peek().await {
-    ///     // Flush before confirming, because a frame that is only queued would be lost in a reset.
+    ///     // Flush before confirming, because a reset loses a queued frame.
     ///     if uart.write_all(&record.to_frame()).await.is_err() || uart.flush().await.is_err() {
     ///         break; // the record stays in the store
     ///     }

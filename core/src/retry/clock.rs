@@ -115,7 +115,7 @@ impl<F: FnMut(core::time::Duration) -> S, S: Future<Output = ()>> Clock for F {
 /// # struct Sensor(bool);
 /// # impl Sensor {
 /// #     async fn read(&mut self) -> Result<i8, derrno::Status> {
-/// #         if core::mem::replace(&mut self.0, true) { Ok(21) } else { Err(derrno::no_response()) }
+/// #         core::mem::replace(&mut self.0, true).then_some(21).ok_or(derrno::no_response())
 /// #     }
 /// # }
 /// # let (mut sensor, serial_number, mut now) = (Sensor(false), 7, 0);

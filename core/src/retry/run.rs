@@ -372,7 +372,7 @@ impl<'a, V> Retry<'a, V> {
     /// #     fn rows(&self) -> usize { self.0.borrow().len() }
     /// # }
     ///
-    /// // This client reconnects by itself, but never resends. To reconnect yourself, see `Attempt`.
+    /// // This client reconnects, but never resends. To reconnect yourself, see `Attempt`.
     /// async fn order(db: &Client, clock: impl Clock, id: u128) -> Result<(), RetryError<Status>> {
     ///     Retry::new(Duration::from_secs(30), Operation::TRANSACTION.new_session())
     ///         .verify_with(|_| async move {

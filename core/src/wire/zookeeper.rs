@@ -213,7 +213,7 @@ pub struct OpResult {
 /// use derrno::codes::zookeeper;
 /// use derrno::wire::Decoded;
 /// use derrno::wire::zookeeper::{multi, results};
-/// # let result = |err: i32| [&[255; 4][..], &[0], &err.to_be_bytes(), &err.to_be_bytes()].concat();
+/// # let result = |rc: i32| [&[255; 4][..], &[0], &rc.to_be_bytes(), &rc.to_be_bytes()].concat();
 /// # let end = vec![255, 255, 255, 255, 1, 255, 255, 255, 255];
 /// # let body = [vec![0; 16], result(0), result(-110), result(-2), end].concat();
 /// # let frame = [&(body.len() as u32).to_be_bytes()[..], &body].concat();
