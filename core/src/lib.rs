@@ -39,6 +39,7 @@
 //! | a dqlite FAILURE response | [`codes::dqlite::from_failure`] |
 //! | a Fluss or Fauna error | [`codes::fluss::from_client`], [`codes::fauna::from_error`] |
 //! | a PostgreSQL error | [`codes::sqlstate::from_error`] |
+//! | a timeout or a lost reply, without an error code | [`no_response`] |
 //! | an `io::Error` or an errno value | [`codes::errno::from_io`], [`codes::errno::from_errno`] |
 //! | an error from async-nats, zookeeper-client or fluss-rs | the `derrno-clients` crate |
 //! | a number from a system that has no adapter | [`Status::new`], and [`Status::with_text`] if there is a message |
@@ -51,7 +52,7 @@
 //!
 //! # Without `std`
 //!
-//! Disable the default features, and enable those of your systems:
+//! Disable the default features, and enable only the systems that you use:
 //!
 //! ```sh
 //! cargo add derrno --no-default-features --features dqlite
@@ -70,7 +71,8 @@
 //! ```
 //!
 //! To [retry](mod@retry), add the `embedded-hal-async` feature and give the loop a `Clock`, or
-//! drive a [`Request`](retry::Request) yourself. To [log](mod@log) to flash, add `store`.
+//! drive a [`Request`](retry::Request) yourself. To [log](mod@log) to flash, add `store`, which
+//! includes `logger` and `heapless`.
 //!
 //! # Binary size
 //!

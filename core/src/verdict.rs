@@ -22,8 +22,7 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 ///
 /// # Examples
 ///
-/// After a change of leader, dqlite returns one of two errors. Only the first permits running the
-/// transaction again:
+/// Both of these dqlite errors can follow a leader change, but only the first is safe to retry:
 ///
 /// ```
 /// use derrno::codes::dqlite;

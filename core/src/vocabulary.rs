@@ -217,6 +217,7 @@ open_fields! {
     /// fn next_step(status: Status, operation: Operation) -> &'static str {
     ///     let verdict = status.verdict();
     ///     match (verdict.advice(), verdict.may_retry(operation)) {
+    ///         (_, false) if verdict.in_doubt() && operation != Operation::READ => "stop in doubt",
     ///         (Advice::NONE, _) => "proceed",
     ///         (Advice::RETRY_NOW, true) => "resend",
     ///         (Advice::BACKOFF, true) => "wait and resend",
@@ -226,7 +227,7 @@ open_fields! {
     ///         (Advice::CONTINUE, true) => "call the same function again",
     ///         (Advice::FIX_REQUEST, _) => "stop and ask the caller for a change",
     ///         (Advice::FIX_CONFIG, _) => "stop and alert an operator",
-    ///         _ => "stop", // `STOP`, an unsafe retry, or advice from a later release
+    ///         _ => "stop", // `STOP`, a retry that is not allowed, or advice from a later release
     ///     }
     /// }
     ///
@@ -235,8 +236,7 @@ open_fields! {
     ///
     /// let disconnected = zookeeper::from_client(-4, 0); // CONNECTIONLOSS
     /// assert_eq!(next_step(disconnected, Operation::READ), "reconnect and resend");
-    /// assert_eq!(next_step(disconnected, Operation::SINGLE_WRITE), "stop");
-    /// assert!(disconnected.verdict().in_doubt());
+    /// assert_eq!(next_step(disconnected, Operation::SINGLE_WRITE), "stop in doubt");
     /// ```
     Advice 4 {
         /// No action is needed.

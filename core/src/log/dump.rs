@@ -11,7 +11,7 @@ use super::record::Record;
 ///
 /// # Examples
 ///
-/// Print the errors that a device had not yet sent, from RAM that a debugger has saved:
+/// Print the errors that a device had not yet sent, from a debugger's RAM dump:
 ///
 /// ```no_run
 /// let ram = std::fs::read("ram.bin")?;

@@ -61,6 +61,7 @@ pub(super) static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 /// }
 ///
 /// // The host receives one record for the boot, and one for the error.
+/// // This ignores corrupt frames; see `FrameError` for how to count them.
 /// # let received = uart.get_ref();
 /// let records: Vec<_> = received.split(|byte| *byte == 0).flat_map(Record::from_frame).collect();
 /// assert_eq!(records[1].status, locked);

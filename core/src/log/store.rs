@@ -614,9 +614,9 @@ store! {
     ///
     /// # Examples
     ///
-    /// The driver implements [`NorFlash`] from embedded-storage 0.3. The range consists of the
-    /// driver's offsets, which need not be addresses. **The store erases that range**, so keep the
-    /// program out of it in your linker script.
+    /// The driver implements [`NorFlash`] from embedded-storage 0.3. The range uses the driver's
+    /// offsets, which may differ from memory addresses. **The store erases that range**, so reserve
+    /// it in your linker script. You can call [`Journal::log_boot`] before or after `open`.
     ///
     /// This test shows that a saved record survives a power loss. To run it on a host, enable the
     /// `std` feature of the `critical-section` crate.

@@ -36,7 +36,7 @@ use crate::{Doubt, Facts, Status};
 /// # }
 /// ```
 ///
-/// A [`Verification`](super::Verification) can settle such doubt.
+/// A [`Verification`](super::Verification) can resolve the doubt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RetryError<E> {
     /// Why the loop stopped.

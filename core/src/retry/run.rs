@@ -91,8 +91,8 @@ struct Settings<'a> {
 ///
 /// # Examples
 ///
-/// Follow a dqlite cluster to its new leader. A request knows nothing of what an earlier one lost,
-/// so if the result is an error, do not reuse the connection.
+/// Follow a dqlite cluster to its new leader. If `run` returns an error, discard the connection,
+/// because the next request will not know that it was lost.
 ///
 /// ```
 /// # #[cfg(feature = "std")] {
@@ -349,11 +349,13 @@ impl<'a, V> Retry<'a, V> {
     ///
     /// # Examples
     ///
-    /// Insert a row, and look for its ID if the insert is in doubt. This does not need `std`.
+    /// Insert a row, and look for its ID if the insert is in doubt. If the ID is not found, the
+    /// request stays in doubt and is not resent. To allow a resend, make the ID a primary key and
+    /// use [`Operation::UNIQUE`]. This example does not need `std`.
     ///
-    /// Both closures return the same value and error types. They share the client, so if its
-    /// methods take `&mut self`, put it in a `RefCell` or an async mutex. They never run at the
-    /// same time.
+    /// The closures must have the same error type, and `Found` holds the value that `send` would
+    /// have returned. They never run at the same time, so a client whose methods take `&mut self`
+    /// can be shared through a `RefCell` or an async mutex.
     ///
     /// ```
     /// use core::time::Duration;
@@ -372,9 +374,11 @@ impl<'a, V> Retry<'a, V> {
     /// #     fn rows(&self) -> usize { self.0.borrow().len() }
     /// # }
     ///
-    /// // This client reconnects, but never resends. To reconnect yourself, see `Attempt`.
+    /// // This client reconnects after a failed or abandoned call, but never resends.
+    /// // To reconnect yourself, see `Attempt`.
     /// async fn order(db: &Client, clock: impl Clock, id: u128) -> Result<(), RetryError<Status>> {
     ///     Retry::new(Duration::from_secs(30), Operation::TRANSACTION.new_session())
+    ///         .attempt_timeout(Duration::from_secs(5)) // do not wait forever for a lost reply
     ///         .verify_with(|_| async move {
     ///             let is_stored = db.contains(id).await?;
     ///             Ok(if is_stored { Verification::Found(()) } else { Verification::NotFound })

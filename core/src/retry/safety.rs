@@ -13,9 +13,9 @@ use crate::vocabulary::{Advice, Effect, Lost};
 ///
 /// # Examples
 ///
-/// Store an ID of the request with the write, and read it back. Never compare the data, because
-/// another client can write the same value. This example requires that nobody deletes or overwrites
-/// the node during the call.
+/// Store a request ID with the write, and read it back. Comparing the data is not enough, because
+/// another client can write the same value. This example assumes that the node is never deleted or
+/// overwritten; otherwise, finding another ID does not rule out the write.
 ///
 /// ```
 /// # #[cfg(feature = "std")] {

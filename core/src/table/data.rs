@@ -31,8 +31,8 @@ pub struct Table(pub(super) Data);
 ///
 /// # Examples
 ///
-/// Explain an error to a user. To decide what to do, use the verdict of the status, because that of
-/// the row ignores the [facts](crate::Facts) of the call.
+/// Explain an error to a user. To decide what to do, use the status's verdict, because the row's
+/// verdict ignores the [facts](crate::Facts) of the call.
 ///
 /// ```
 /// use derrno::codes::zookeeper;
