@@ -40,7 +40,8 @@
 //! | a Fluss or Fauna error | [`codes::fluss::from_client`], [`codes::fauna::from_error`] |
 //! | a PostgreSQL error | [`codes::sqlstate::from_error`] |
 //! | a timeout or a lost reply, without an error code | [`no_response`] |
-//! | an `io::Error` or an errno value | [`codes::errno::from_io`], [`codes::errno::from_errno`] |
+//! | the `io::Error` or errno value of one system call | [`codes::errno::from_io`], [`codes::errno::from_errno`] |
+//! | an `io::Error` from a client library | the error itself, which implements [`ToStatus`] |
 //! | an error from async-nats, zookeeper-client or fluss-rs | the `derrno-clients` crate |
 //! | a number from a system that has no adapter | [`Status::new`], and [`Status::with_text`] if there is a message |
 //! | bytes received from a server | [`wire`] |

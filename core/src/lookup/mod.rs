@@ -27,24 +27,39 @@ use crate::verdict::Verdict;
 
 /// An error that has a [`Status`]. The logger and the retry loop accept any such error.
 ///
-/// With the `derive` feature, this trait can be derived for an error enum. For an error that
-/// wraps others, implement [`status`](Self::status):
+/// With the `derive` feature, this trait can be derived for an error enum. An error that wraps a
+/// [`Status`] needs only [`status`](Self::status). **If it wraps any other error, also forward
+/// [`verdict`](Self::verdict) and [`retry_after`](Self::retry_after)**, or a write in doubt may be
+/// resent:
 ///
 /// ```
-/// use derrno::codes::zookeeper;
-/// use derrno::{Facts, Operation, Status, ToStatus};
+/// # #[cfg(all(feature = "std", feature = "errno"))] {
+/// use std::{io, time::Duration};
+/// use derrno::{Operation, Status, ToStatus, Verdict};
+/// # use derrno::codes::errno;
+/// # let emfile = errno::Platform::CURRENT.number(errno::EMFILE).unwrap();
 ///
-/// struct LockError(Status);
+/// struct UploadError(io::Error);
 ///
-/// impl ToStatus for LockError {
+/// impl ToStatus for UploadError {
 ///     fn status(&self) -> Status {
-///         self.0
+///         self.0.status()
+///     }
+///
+///     fn verdict(&self) -> Verdict {
+///         self.0.verdict()
+///     }
+///
+///     fn retry_after(&self) -> Option<Duration> {
+///         self.0.retry_after()
 ///     }
 /// }
 ///
-/// let error = LockError(Status::from_code(zookeeper::THROTTLEDOP).with_facts(Facts::RESENT));
-/// assert_eq!(error.code(), zookeeper::THROTTLEDOP);
-/// assert!(!error.verdict().may_retry(Operation::SINGLE_WRITE)); // an earlier copy may have been applied
+/// // The client could not open a socket, but it may have been reconnecting after a lost reply.
+/// let error = UploadError(io::Error::from_raw_os_error(emfile));
+/// assert!(error.verdict().in_doubt());
+/// assert!(!error.verdict().may_retry(Operation::SINGLE_WRITE));
+/// # }
 /// ```
 ///
 /// The trait is not dyn compatible; use a [`Status`] to hold any error.

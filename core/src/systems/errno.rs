@@ -43,6 +43,10 @@ pub const fn from_connect(number: i32) -> Status {
 /// Returns the status for an I/O error: the [`Status`] that it wraps, its OS error number, or the
 /// errno that corresponds to its kind. Any other error is unlisted. The result is never a success.
 ///
+/// Use this for the error of one system call. If a client library returned the error, call its
+/// [`verdict`](crate::ToStatus::verdict) method or pass it to the retry loop unchanged, because the
+/// client may have delivered the request before that system call failed.
+///
 /// An `io::Error` does not say which call failed, so state that a failed connect sent nothing:
 ///
 /// ```
