@@ -332,7 +332,7 @@ const (
 	// leaves it in doubt.
 	OpSeveralSteps Operation = 8
 	// The attempt runs one whole transaction, and its commit is the last thing that can fail. See
-	// transaction, which adds the same statement to another operation.
+	// transaction, which makes the same promise for another operation.
 	OpTransaction Operation = 16
 	// States that each attempt reads the current value or version before it writes, as a
 	// compare-and-set does, so that it is also retried after a conflict.

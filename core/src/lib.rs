@@ -281,6 +281,9 @@ macro_rules! modules {
 }
 
 /// One module for each [`Domain`], with a constant for every code and the system's adapters.
+///
+/// Each module requires the Cargo feature of its [system](Domain::system), including `errno` and
+/// `boot`.
 pub mod codes {
     crate::domain::domains! { modules }
 }

@@ -197,6 +197,9 @@ impl Verdict {
 
     /// Creates a verdict from its bits. Every value is valid; reserved bits are preserved and
     /// ignored.
+    ///
+    /// Blank storage is therefore not detected: zeros decode as a success, and erased flash as an
+    /// applied write. Store a checksum or a validity flag with the bits.
     #[must_use]
     pub const fn from_bits(bits: u32) -> Verdict {
         Verdict(bits)

@@ -210,15 +210,20 @@ open_fields! {
     /// [`may_retry`](crate::Verdict::may_retry). Before any retry, replace what was [`Lost`]. If
     /// you stop, the [`Effect`] says whether this attempt may have been applied.
     ///
+    /// This function judges one attempt of a write. After several, an earlier one may still be in
+    /// doubt, which a [`Request`](crate::retry::Request) remembers for you.
+    ///
     /// ```
     /// use derrno::codes::zookeeper;
-    /// use derrno::{Advice, Operation, Status};
+    /// use derrno::{Advice, Effect, Operation, Status};
     ///
+    /// // Before any resend, the caller must replace `verdict.lost()`, such as a transaction.
     /// fn next_step(status: Status, operation: Operation) -> &'static str {
     ///     let verdict = status.verdict();
     ///     match (verdict.advice(), verdict.may_retry(operation)) {
-    ///         (_, false) if verdict.in_doubt() && operation != Operation::READ => "stop in doubt",
+    ///         (_, false) if verdict.in_doubt() => "stop in doubt",
     ///         (Advice::NONE, _) => "proceed",
+    ///         (_, false) if verdict.effect() == Effect::APPLIED => "stop; the write was applied",
     ///         (Advice::RETRY_NOW, true) => "resend",
     ///         (Advice::BACKOFF, true) => "wait and resend",
     ///         (Advice::REFRESH, true) => "wait, find the leader and resend",
@@ -235,7 +240,7 @@ open_fields! {
     /// assert_eq!(next_step(throttled, Operation::SINGLE_WRITE), "wait and resend");
     ///
     /// let disconnected = zookeeper::from_client(-4, 0); // CONNECTIONLOSS
-    /// assert_eq!(next_step(disconnected, Operation::READ), "reconnect and resend");
+    /// assert_eq!(next_step(disconnected, Operation::IDEMPOTENT), "reconnect and resend");
     /// assert_eq!(next_step(disconnected, Operation::SINGLE_WRITE), "stop in doubt");
     /// ```
     Advice 4 {

@@ -14,7 +14,7 @@ const ENTRY_MASK: u32 = (1 << 28) - 1;
 /// `derrno decode` needs the ELF file to unwind them. This type dereferences to a slice of
 /// [entries](super#backtrace).
 ///
-/// The crash handlers fill it in, and it is sent with its record.
+/// The handlers that `crash_handlers!` defines fill it in, and it is sent with its record.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Backtrace {
     pub(super) len: usize,

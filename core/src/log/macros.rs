@@ -79,14 +79,16 @@ macro_rules! journal {
 ///
 /// ```standalone_crate
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
-/// let (error, address, length) = (derrno::codes::errno::from_errno(5), 0x48u8, 2usize);
+/// let (error, address, length) = (derrno::no_response(), 0x48u8, 2usize);
 /// derrno::log!(error, address, length);
 /// assert_eq!(*JOURNAL.peek().unwrap().args, [0x48, 2]);
 /// ```
 ///
+/// A fifth argument is a compile error:
+///
 /// ```compile_fail
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
-/// derrno::log!(derrno::codes::errno::from_errno(5), 1, 2, 3, 4, 5);
+/// derrno::log!(derrno::no_response(), 1, 2, 3, 4, 5);
 /// ```
 ///
 /// The fields of an enum that derives `ToStatus` are logged before the arguments. The variant is not

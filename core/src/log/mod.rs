@@ -10,7 +10,7 @@
 //! derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
 //!
 //! JOURNAL.log_boot(ResetReason::PowerOn, 0x0102);
-//! derrno::log!(derrno::codes::errno::from_errno(5), 0x48); // in any task or interrupt handler
+//! derrno::log!(derrno::no_response(), 0x48); // in any task or interrupt handler
 //!
 //! while let Some(record) = JOURNAL.peek() {
 //!     // Wait until the frame has left the device, because a reset loses a queued frame.

@@ -12,6 +12,10 @@
 //! The loop drives a [`Request`], which an event loop or firmware can also use directly. It needs no
 //! clock, heap or lock.
 //!
+//! Before each attempt or verification, replace what the request has [lost](Request::lost), and
+//! [look up the leader](Request::lost_leader) if necessary. The request's timeout never interrupts a
+//! call, so `create` and `read_back` need time limits of their own.
+//!
 //! ```
 //! # fn now() -> u32 { 0 }
 //! # fn random() -> u32 { 0 }

@@ -47,7 +47,7 @@ impl Operation {
     /// leaves it in doubt.
     pub const SEVERAL_STEPS: Operation = Operation(8);
     /// The attempt runs one whole transaction, and its commit is the last thing that can fail. See
-    /// [`transaction`](Self::transaction), which adds the same statement to another operation.
+    /// [`transaction`](Self::transaction), which makes the same promise for another operation.
     pub const TRANSACTION: Operation = Operation(TRANSACTION);
 
     /// The name of each operation and option, for the bindings.
@@ -66,7 +66,8 @@ impl Operation {
     /// States that each attempt runs a whole transaction, so that it is also retried after a
     /// conflict or a rollback. A statement in autocommit mode is a whole transaction.
     ///
-    /// A "busy" error does not roll back, so it is retried even without this option.
+    /// A "busy" error does not roll back, so it is retried even without this option. An open
+    /// transaction may still be unable to proceed, so check what was [`Lost`](crate::Lost).
     ///
     /// An attempt whose failed statement has the fact
     /// [`BEFORE_COMMIT`](crate::Facts::BEFORE_COMMIT) was not applied, whatever the error. Roll the

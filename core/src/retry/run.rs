@@ -240,6 +240,8 @@ impl<'a, V> Retry<'a, V> {
     /// again with the same key succeeds. See [`Request::report_verification`] for its errors, which
     /// the loop does not return.
     ///
+    /// The function in this example is only a stub; [`Verification`] shows a real check.
+    ///
     /// ```
     /// # #[cfg(feature = "std")] {
     /// use std::time::Duration;
@@ -351,7 +353,7 @@ impl<'a, V> Retry<'a, V> {
     ///
     /// Insert a row, and look for its ID if the insert is in doubt. If the ID is not found, the
     /// request stays in doubt and is not resent. To allow a resend, make the ID a primary key and
-    /// use [`Operation::UNIQUE`]. This example does not need `std`.
+    /// use `Operation::UNIQUE.new_session()`. This example does not need `std`.
     ///
     /// The closures must have the same error type, and `Found` holds the value that `send` would
     /// have returned. They never run at the same time, so a client whose methods take `&mut self`
