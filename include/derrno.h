@@ -192,7 +192,7 @@ enum derrno_lost DERRNO_OPEN_ENUM_ {
 // any of the last three with |.
 //
 // An attempt is a single write if it makes one write, builds it inside the attempt, and waits
-// for its acknowledgment, and that write is the last thing that can fail.
+// for its acknowledgment, and that write is the last thing that can fail, including cleanup.
 #define DERRNO_OP_SINGLE_WRITE 0x80 // a second copy would be applied again
 #define DERRNO_OP_READ 0x01 // the request changes nothing
 #define DERRNO_OP_IDEMPOTENT 0x02 // a second copy is harmless, even after later writes

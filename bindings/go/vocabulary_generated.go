@@ -319,7 +319,8 @@ func (x *Facts) UnmarshalText(text []byte) error { return factsNames.parse(x, te
 
 const (
 	// The attempt makes one write, builds it inside the attempt, and waits for its acknowledgment,
-	// and that write is the last thing that can fail. Only then does "failed" mean "not applied".
+	// and that write is the last thing that can fail, including cleanup. Only then does "failed"
+	// mean "not applied".
 	OpSingleWrite Operation = 128
 	// The request changes nothing, so it is never in doubt, and continues in a new session.
 	OpRead Operation = 1
@@ -331,8 +332,8 @@ const (
 	// The request has several steps that are not rolled back together. Any failure after sending
 	// leaves it in doubt.
 	OpSeveralSteps Operation = 8
-	// The attempt runs one whole transaction, and its commit is the last thing that can fail. See
-	// transaction, which makes the same promise for another operation.
+	// The attempt runs one whole transaction, and its commit is the last thing that can fail,
+	// including cleanup. See transaction, which makes the same promise for another operation.
 	OpTransaction Operation = 16
 	// States that each attempt reads the current value or version before it writes, as a
 	// compare-and-set does, so that it is also retried after a conflict.

@@ -43,53 +43,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_3c80ae615c29
+#if defined DERRNO_H && !defined DERRNO_COPY_5a70f729735b
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_3c80ae615c29
+#define DERRNO_COPY_5a70f729735b
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_3c80ae615c29
-#define derrno_sqlite_classify derrno_sqlite_classify_3c80ae615c29
-#define derrno_raft_classify derrno_raft_classify_3c80ae615c29
-#define derrno_from_dqlite_node derrno_from_dqlite_node_3c80ae615c29
-#define derrno_from_dqlite_client derrno_from_dqlite_client_3c80ae615c29
-#define derrno_ok derrno_ok_3c80ae615c29
-#define derrno_no_response derrno_no_response_3c80ae615c29
-#define derrno_with_text derrno_with_text_3c80ae615c29
-#define derrno_classify derrno_classify_3c80ae615c29
-#define derrno_lost_includes derrno_lost_includes_3c80ae615c29
-#define derrno_may_retry derrno_may_retry_3c80ae615c29
-#define derrno_domain derrno_domain_3c80ae615c29
-#define derrno_is derrno_is_3c80ae615c29
-#define derrno_version derrno_version_3c80ae615c29
-#define derrno_domain_name derrno_domain_name_3c80ae615c29
-#define derrno_kind_name derrno_kind_name_3c80ae615c29
-#define derrno_advice_name derrno_advice_name_3c80ae615c29
-#define derrno_effect_name derrno_effect_name_3c80ae615c29
-#define derrno_severity_name derrno_severity_name_3c80ae615c29
-#define derrno_origin_name derrno_origin_name_3c80ae615c29
-#define derrno_lost_name derrno_lost_name_3c80ae615c29
-#define derrno_name derrno_name_3c80ae615c29
-#define derrno_format derrno_format_3c80ae615c29
-#define derrno_doubt_message derrno_doubt_message_3c80ae615c29
-#define derrno_request_init derrno_request_init_3c80ae615c29
-#define derrno_request_outcome derrno_request_outcome_3c80ae615c29
-#define derrno_request_doubt derrno_request_doubt_3c80ae615c29
-#define derrno_request_stop_reason derrno_request_stop_reason_3c80ae615c29
-#define derrno_request_attempts derrno_request_attempts_3c80ae615c29
-#define derrno_request_lost derrno_request_lost_3c80ae615c29
-#define derrno_request_lost_leader derrno_request_lost_leader_3c80ae615c29
-#define derrno_request_missing_facts derrno_request_missing_facts_3c80ae615c29
-#define derrno_request_poll derrno_request_poll_3c80ae615c29
-#define derrno_request_report_success derrno_request_report_success_3c80ae615c29
-#define derrno_request_report_failure derrno_request_report_failure_3c80ae615c29
-#define derrno_request_report_verification derrno_request_report_verification_3c80ae615c29
-#define derrno_request_report_misuse derrno_request_report_misuse_3c80ae615c29
-#define derrno_request_cancel derrno_request_cancel_3c80ae615c29
+#define derrno_dqlite_classify derrno_dqlite_classify_5a70f729735b
+#define derrno_sqlite_classify derrno_sqlite_classify_5a70f729735b
+#define derrno_raft_classify derrno_raft_classify_5a70f729735b
+#define derrno_from_dqlite_node derrno_from_dqlite_node_5a70f729735b
+#define derrno_from_dqlite_client derrno_from_dqlite_client_5a70f729735b
+#define derrno_ok derrno_ok_5a70f729735b
+#define derrno_no_response derrno_no_response_5a70f729735b
+#define derrno_with_text derrno_with_text_5a70f729735b
+#define derrno_classify derrno_classify_5a70f729735b
+#define derrno_lost_includes derrno_lost_includes_5a70f729735b
+#define derrno_may_retry derrno_may_retry_5a70f729735b
+#define derrno_domain derrno_domain_5a70f729735b
+#define derrno_is derrno_is_5a70f729735b
+#define derrno_version derrno_version_5a70f729735b
+#define derrno_domain_name derrno_domain_name_5a70f729735b
+#define derrno_kind_name derrno_kind_name_5a70f729735b
+#define derrno_advice_name derrno_advice_name_5a70f729735b
+#define derrno_effect_name derrno_effect_name_5a70f729735b
+#define derrno_severity_name derrno_severity_name_5a70f729735b
+#define derrno_origin_name derrno_origin_name_5a70f729735b
+#define derrno_lost_name derrno_lost_name_5a70f729735b
+#define derrno_name derrno_name_5a70f729735b
+#define derrno_format derrno_format_5a70f729735b
+#define derrno_doubt_message derrno_doubt_message_5a70f729735b
+#define derrno_request_init derrno_request_init_5a70f729735b
+#define derrno_request_outcome derrno_request_outcome_5a70f729735b
+#define derrno_request_doubt derrno_request_doubt_5a70f729735b
+#define derrno_request_stop_reason derrno_request_stop_reason_5a70f729735b
+#define derrno_request_attempts derrno_request_attempts_5a70f729735b
+#define derrno_request_lost derrno_request_lost_5a70f729735b
+#define derrno_request_lost_leader derrno_request_lost_leader_5a70f729735b
+#define derrno_request_missing_facts derrno_request_missing_facts_5a70f729735b
+#define derrno_request_poll derrno_request_poll_5a70f729735b
+#define derrno_request_report_success derrno_request_report_success_5a70f729735b
+#define derrno_request_report_failure derrno_request_report_failure_5a70f729735b
+#define derrno_request_report_verification derrno_request_report_verification_5a70f729735b
+#define derrno_request_report_misuse derrno_request_report_misuse_5a70f729735b
+#define derrno_request_cancel derrno_request_cancel_5a70f729735b
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -235,7 +235,7 @@ enum derrno_lost DERRNO_OPEN_ENUM_ {
 // any of the last three with |.
 //
 // An attempt is a single write if it makes one write, builds it inside the attempt, and waits
-// for its acknowledgment, and that write is the last thing that can fail.
+// for its acknowledgment, and that write is the last thing that can fail, including cleanup.
 #define DERRNO_OP_SINGLE_WRITE 0x80 // a second copy would be applied again
 #define DERRNO_OP_READ 0x01 // the request changes nothing
 #define DERRNO_OP_IDEMPOTENT 0x02 // a second copy is harmless, even after later writes
@@ -863,11 +863,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_3c80ae615c29(rv, failure_code, message) \
+#define derrno_from_dqlite_client_5a70f729735b(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_3c80ae615c29)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_5a70f729735b)(derrno_rv_, failure_code, message); \
     })
 #endif
 
@@ -1150,7 +1150,7 @@ static inline uint32_t derrno_hosted_random_(void) {
 //
 // DERRNO_FAILED means "not applied" only if the operation describes the body correctly. For
 // DERRNO_OP_SINGLE_WRITE, the body makes one write, builds it inside the attempt, waits for its
-// acknowledgment, and that write is the last thing that can fail.
+// acknowledgment, and that write is the last thing that can fail, including cleanup.
 //
 // Only an acknowledgment counts as a success. A call that merely queues a request, such as
 // js_PublishAsync() or zoo_acreate(), also succeeds if the server is down, so do not report its

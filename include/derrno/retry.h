@@ -21,7 +21,7 @@
 //
 // DERRNO_FAILED means "not applied" only if the operation describes the body correctly. For
 // DERRNO_OP_SINGLE_WRITE, the body makes one write, builds it inside the attempt, waits for its
-// acknowledgment, and that write is the last thing that can fail.
+// acknowledgment, and that write is the last thing that can fail, including cleanup.
 //
 // Only an acknowledgment counts as a success. A call that merely queues a request, such as
 // js_PublishAsync() or zoo_acreate(), also succeeds if the server is down, so do not report its

@@ -14,7 +14,7 @@
 //
 // DERRNO_FAILED means "not applied" only if the operation describes the request correctly. For
 // DERRNO_OP_SINGLE_WRITE, the request makes one write, builds it inside the attempt, waits for its
-// acknowledgment, and that write is the last thing that can fail.
+// acknowledgment, and that write is the last thing that can fail, including cleanup.
 #ifndef DERRNO_RETRY_HPP
 #define DERRNO_RETRY_HPP
 

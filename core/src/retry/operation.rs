@@ -28,7 +28,8 @@ const NEW_SESSION: u16 = 64;
 
 impl Operation {
     /// The attempt makes one write, builds it inside the attempt, and waits for its acknowledgment,
-    /// and that write is the last thing that can fail. Only then does "failed" mean "not applied".
+    /// and that write is the last thing that can fail, including cleanup. Only then does "failed"
+    /// mean "not applied".
     ///
     /// A second copy would be applied again, so the request is retried only after errors that show
     /// that it was not applied.
@@ -46,8 +47,9 @@ impl Operation {
     /// The request has several steps that are not rolled back together. Any failure after sending
     /// leaves it in doubt.
     pub const SEVERAL_STEPS: Operation = Operation(8);
-    /// The attempt runs one whole transaction, and its commit is the last thing that can fail. See
-    /// [`transaction`](Self::transaction), which makes the same promise for another operation.
+    /// The attempt runs one whole transaction, and its commit is the last thing that can fail,
+    /// including cleanup. See [`transaction`](Self::transaction), which makes the same promise for
+    /// another operation.
     pub const TRANSACTION: Operation = Operation(TRANSACTION);
 
     /// The name of each operation and option, for the bindings.

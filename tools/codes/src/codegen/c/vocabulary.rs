@@ -72,7 +72,7 @@ pub fn vocabulary() -> String {
              // any of the last three with |.\n\
              //\n\
              // An attempt is a single write if it makes one write, builds it inside the attempt, and waits\n\
-             // for its acknowledgment, and that write is the last thing that can fail.\n";
+             // for its acknowledgment, and that write is the last thing that can fail, including cleanup.\n";
     for &(operation, name) in Operation::NAMES {
         let meaning = match name {
             "single_write" => "a second copy would be applied again",

@@ -14,7 +14,8 @@ public final class Operation {
 
     /**
      * The attempt makes one write, builds it inside the attempt, and waits for its acknowledgment,
-     * and that write is the last thing that can fail. Only then does "failed" mean "not applied".
+     * and that write is the last thing that can fail, including cleanup. Only then does "failed"
+     * mean "not applied".
      */
     public static final Operation SINGLE_WRITE = new Operation(128);
     /** The request changes nothing, so it is never in doubt, and continues in a new session. */
@@ -25,7 +26,10 @@ public final class Operation {
     public static final Operation UNIQUE = new Operation(4);
     /** The steps are not rolled back together, so any failure leaves the request in doubt. */
     public static final Operation SEVERAL_STEPS = new Operation(8);
-    /** The attempt runs one whole transaction, and its commit is the last thing that can fail. */
+    /**
+     * The attempt runs one whole transaction, and its commit is the last thing that can fail,
+     * including cleanup.
+     */
     public static final Operation TRANSACTION = SINGLE_WRITE.transaction();
 
     private final int bits;

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * will be, and throws the exception of its last attempt. Any other throws {@link InDoubtException}.
  * For {@link Operation#SINGLE_WRITE}, this holds only if the attempt makes one write, builds it
  * inside the attempt, and waits for its acknowledgment, and that write is the last thing that can
- * fail.
+ * fail, including cleanup.
  *
  * <p>An interrupt stops the loop at once. It throws {@link InterruptedException} if nothing was
  * applied, and otherwise {@link InDoubtException} with the thread's interrupt status set. Settings
