@@ -92,6 +92,9 @@ class Cluster(Driver):
                 "librdkafka, idempotent",
                 "confluent-kafka",
                 {"enable.idempotence": True} | timeout(4000),
+                # When a record times out, librdkafka bumps its epoch and resends the other pending
+                # records, which the broker then cannot recognize: confluentinc/librdkafka#4953.
+                may_duplicate=True,
                 pace_after_failure=0.5,
             ),
         ]
