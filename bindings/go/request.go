@@ -81,7 +81,7 @@ const (
 // If none may have been, the request was not applied, provided that Operation describes Send
 // correctly. For OpSingleWrite, Send must make one write, build it inside the attempt, and wait for
 // its acknowledgment, and that write must be the last thing that can fail, including cleanup.
-// Wrap its error with %w, never %v, which can hide its doubt.
+// Wrap the write's error with %w, never %v, which can hide its doubt.
 //
 // Nothing is sent once ctx has ended, or if fields are missing, negative or contradictory.
 // No call starts after cancellation. A deadline is different: a request in doubt calls Verify at

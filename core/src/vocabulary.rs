@@ -210,8 +210,8 @@ open_fields! {
     /// [`may_retry`](crate::Verdict::may_retry). Before any retry, replace what was [`Lost`]. If
     /// you stop, the [`Effect`] says whether this attempt may have been applied.
     ///
-    /// This function judges one attempt of a write. After several, an earlier one may still be in
-    /// doubt, which a [`Request`](crate::retry::Request) remembers for you.
+    /// The function below handles one attempt of a write. After several, an earlier one may still
+    /// be in doubt, which a [`Request`](crate::retry::Request) remembers for you.
     ///
     /// ```
     /// use derrno::codes::zookeeper;
