@@ -27,10 +27,9 @@ use crate::verdict::Verdict;
 
 /// An error that has a [`Status`]. The logger and the retry loop accept any such error.
 ///
-/// With the `derive` feature, this trait can be derived for an error enum. An error that wraps a
-/// [`Status`] needs only [`status`](Self::status). **If it wraps any other error, also forward
-/// [`verdict`](Self::verdict) and [`retry_after`](Self::retry_after)**, or a write in doubt may be
-/// resent:
+/// With the `derive` feature, this trait can be derived for an error enum. A hand-written wrapper
+/// must forward [`status`](Self::status), [`verdict`](Self::verdict) and
+/// [`retry_after`](Self::retry_after):
 ///
 /// ```
 /// # #[cfg(all(feature = "std", feature = "errno"))] {
@@ -91,12 +90,22 @@ pub trait ToStatus {
 
     /// Returns the verdict for the error.
     ///
-    /// An implementation can override this to link only its own domain, and to classify custom
-    /// codes without registering their table.
-    #[inline(always)]
-    fn verdict(&self) -> Verdict {
-        Status::verdict(self.status())
-    }
+    /// A wrapper must return the `verdict()` of the error that it wraps. `self.status().verdict()`
+    /// is correct only if that error is a plain [`Status`], because it can have less doubt.
+    ///
+    /// That is why there is no default:
+    ///
+    /// ```compile_fail,E0046
+    /// # use derrno::{Status, ToStatus};
+    /// struct Wrapper<E>(E);
+    ///
+    /// impl<E: ToStatus> ToStatus for Wrapper<E> {
+    ///     fn status(&self) -> Status {
+    ///         self.0.status()
+    ///     }
+    /// }
+    /// ```
+    fn verdict(&self) -> Verdict;
 
     /// Returns how long the server asked the client to wait before the next attempt, if it did.
     /// `Duration::MAX` means that it asked not to retry.
@@ -116,6 +125,11 @@ pub trait ToStatus {
 impl ToStatus for Status {
     fn status(&self) -> Status {
         *self
+    }
+
+    #[inline(always)]
+    fn verdict(&self) -> Verdict {
+        Status::verdict(*self)
     }
 }
 

@@ -289,4 +289,8 @@ impl ToStatus for Setback {
     fn status(&self) -> Status {
         self.status
     }
+
+    fn verdict(&self) -> derrno::Verdict {
+        self.status.verdict()
+    }
 }

@@ -422,6 +422,9 @@ fn an_error_type_can_state_the_delay_that_the_server_asked_for() {
         fn status(&self) -> Status {
             LOST
         }
+        fn verdict(&self) -> derrno::Verdict {
+            LOST.verdict()
+        }
         fn retry_after(&self) -> Option<Duration> {
             Some(self.0)
         }
