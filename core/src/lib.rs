@@ -214,14 +214,21 @@ pub use convert::as_numbers;
 ///
 /// # Generated items
 ///
-/// The macro implements [`ToStatus`](trait@ToStatus) and `From<PumpError>` for [`Status`].
-/// It adds the constants `DOMAIN` and `CSV`, the methods `name` and `message`, and the function
-/// `table`. A program contains the names and messages only if it uses `CSV` or calls one of these
-/// functions.
+/// The macro implements [`ToStatus`](trait@ToStatus). It adds the constants `DOMAIN` and `CSV`, the
+/// methods `name` and `message`, and the function `table`. A program contains the names and
+/// messages only if it uses `CSV` or calls one of these functions.
 ///
-/// A [`Status`] contains only numbers, so [`Status::verdict`] reports a custom code as unlisted
-/// unless its table is registered (`Table::register`, feature `custom`). On a device, pass the enum
-/// itself to the logger and the retry loop.
+/// Pass the enum itself to the logger and the retry loop. Its [`Status`] has
+/// [neither its fields nor its verdict](ToStatus::status), so `?` does not convert to one:
+///
+/// ```compile_fail,E0277
+/// # #[derive(derrno::ToStatus)]
+/// # #[derrno(domain = 0x81, name = "pump")]
+/// # enum PumpError { #[derrno(kind = TIMEOUT)] NoResponse = 7 }
+/// fn start() -> Result<(), derrno::Status> {
+///     Err(PumpError::NoResponse)?
+/// }
+/// ```
 ///
 /// # Decoding custom codes on the host
 ///

@@ -10,7 +10,11 @@ use crate::{ClientError, UNKNOWN, find, from_error};
 
 type Source = dyn std::error::Error + Send + Sync;
 
-/// Any error, together with its verdict, which it keeps however you wrap it.
+/// Any error, together with its verdict.
+///
+/// [`from_error`] keeps its doubt through any wrapper that preserves the chain of
+/// [sources](std::error::Error::source). Its [`status`](ToStatus::status) alone can have less
+/// doubt, so a wrapper that implements [`ToStatus`] must also forward the verdict.
 ///
 /// `?` and `From` convert the errors of the enabled clients, `io::Error`, `anyhow::Error` and
 /// `Box<dyn Error + Send + Sync>`, and classify them as [`from_error`] does.

@@ -127,14 +127,6 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
                 }
             }
 
-            #[automatically_derived]
-            impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Status #field_bounds {
-                #[inline]
-                fn from(error: #ident #arguments) -> ::derrno::Status {
-                    ::derrno::ToStatus::status(&error)
-                }
-            }
-
             #section
         };
     }

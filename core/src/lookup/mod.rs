@@ -80,7 +80,16 @@ pub trait ToStatus {
         args
     }
 
-    /// Returns the code together with its context and facts, on which the verdict depends.
+    /// Returns the code together with its context and facts.
+    ///
+    /// **Do not pass the status up in place of the error.** It drops:
+    ///
+    /// - the fields of a derived error. If you log the status with further arguments, or as a field
+    ///   that other fields follow, `derrno decode` prints those under the dropped fields' names;
+    /// - the verdict of a custom code, including its severity. [`Status::verdict`] reports the code
+    ///   as unlisted, unless its table is registered (`Table::register`, feature `custom`);
+    /// - any doubt that the code does not have by itself, such as that of an `io::Error`;
+    /// - the [requested delay](Self::retry_after).
     fn status(&self) -> Status;
 
     /// Returns the code of the error.

@@ -50,10 +50,7 @@ fn variant_has_its_declared_code_and_verdict() {
         stuck.message(),
         r#"The "outer" valve {1} is stuck, or \ leaks; free it"#
     );
-    assert_eq!(
-        Status::from(stuck),
-        Status::new(Domain::new(0xff), i32::MAX)
-    );
+    assert_eq!(stuck.status(), Status::new(Domain::new(0xff), i32::MAX));
 
     let timeout = Error::BusTimeout(());
     assert_eq!(

@@ -584,7 +584,7 @@ fn the_macros_log_to_the_declared_journal() {
         std::iter::from_fn(|| JOURNAL.peek().inspect(|record| JOURNAL.confirm(record))).collect();
     assert_eq!(
         (records[0].status, records[0].dropped),
-        (PumpError::LostCalibration.into(), 1),
+        (derrno::ToStatus::status(&PumpError::LostCalibration), 1),
         "a custom code is fatal"
     );
     assert_eq!(
