@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 use derrno::codes::embedded;
+use derrno::retry::Failure;
 use derrno::{Effect, Kind, Operation, Status, ToStatus};
 use embassy_net::{dns, tcp, udp};
 use embedded_hal::i2c::NoAcknowledgeSource;
@@ -104,6 +105,12 @@ fn a_wrapper_has_the_code_of_its_inner_error() {
     assert_eq!(describe(ReadExactError::Other(timeout)), describe(timeout));
     assert_eq!(describe(WriteFmtError::Other(timeout)), describe(timeout));
     assert_eq!(describe(nb::Error::Other(timeout)), describe(timeout));
+}
+
+#[test]
+fn an_nb_error_keeps_the_requested_delay() {
+    let failure = Failure::new(&ErrorKind::TimedOut).retry_after(500);
+    assert_eq!(Failure::new(&nb::Error::Other(failure)), failure);
 }
 
 #[test]

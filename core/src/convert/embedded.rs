@@ -1,5 +1,13 @@
 //! Codes for errors from the embedded Rust crates. Their verdicts are defined in
 //! `systems/embedded/codes.csv`.
+//!
+//! A wrapper converts to a status only if the error in it does:
+//!
+//! ```compile_fail
+//! fn convert(error: embedded_nal::nb::Error<std::io::Error>) -> derrno::Status {
+//!     error.into()
+//! }
+//! ```
 
 use crate::generated::embedded;
 use crate::{Code, Status, ToStatus, Verdict};
@@ -42,7 +50,7 @@ macro_rules! codes {
 /// error. Any further items become part of the `ToStatus` implementation.
 #[cfg(any(feature = "embedded-io", feature = "embedded-nal"))]
 macro_rules! wrapper {
-    ($type:ty where E: $bound:path { $variant:ident => $native:ident, Other($error:ident) => $inner:expr } $($items:tt)*) => {
+    ($type:ty where E: $bound:path $(, From where E: $convertible:path)? { $variant:ident => $native:ident, Other($error:ident) => $inner:expr } $($items:tt)*) => {
         impl<E: $bound> ToStatus for $type {
             $($items)*
 
@@ -68,7 +76,7 @@ macro_rules! wrapper {
             }
         }
 
-        impl<E: $bound> From<$type> for Status {
+        impl<E: $bound $(+ $convertible)?> From<$type> for Status {
             fn from(error: $type) -> Status {
                 error.status()
             }
@@ -168,7 +176,8 @@ codes! {
 
 #[cfg(feature = "embedded-nal")]
 wrapper! {
-    embedded_nal::nb::Error<E> where E: ToStatus {
+    // Without the second bound, `?` would drop what the status of an `E` does not hold.
+    embedded_nal::nb::Error<E> where E: ToStatus, From where E: Into<Status> {
         WouldBlock => NAL_WOULD_BLOCK,
         Other(error) => error
     }
@@ -179,6 +188,13 @@ wrapper! {
         match self {
             Self::WouldBlock => args,
             Self::Other(error) => error.append_fields(args),
+        }
+    }
+
+    fn retry_after(&self) -> Option<core::time::Duration> {
+        match self {
+            Self::WouldBlock => None,
+            Self::Other(error) => error.retry_after(),
         }
     }
 }
