@@ -212,6 +212,14 @@ pub use convert::as_numbers;
 /// # }
 /// ```
 ///
+/// # Wrapping another error
+///
+/// A variant with its own `kind` is a new code, and an error in one of its fields is only a cause.
+/// The cause's advice, severity, lost resource and delay are ignored. It may be in doubt, so the
+/// variant's effect is [`MAYBE_APPLIED`](Effect::MAYBE_APPLIED) unless the variant states an
+/// `effect`. A skipped field also counts as a cause, unless it is a number, a `bool`, a `char`, a
+/// `str` or a `String`, or a reference, array or slice of those.
+///
 /// # Generated items
 ///
 /// The macro implements [`ToStatus`](trait@ToStatus). It adds the constants `DOMAIN` and `CSV`, the

@@ -76,6 +76,20 @@ impl Field {
     }
 }
 
+/// Returns whether a field of this type could hold an error. Types are not resolved yet, so that is
+/// true of everything except numbers and text, and references, arrays and slices of them.
+pub(crate) fn may_be_error(ty: &Type) -> bool {
+    const UNLOGGED_DATA: [&str; 7] = ["u128", "i128", "f32", "f64", "char", "str", "String"];
+    match ty {
+        Type::Group(group) => may_be_error(&group.elem),
+        Type::Reference(reference) => may_be_error(&reference.elem),
+        Type::Array(array) => may_be_error(&array.elem),
+        Type::Slice(slice) => may_be_error(&slice.elem),
+        Type::Path(ty) if UNLOGGED_DATA.iter().any(|name| ty.path.is_ident(name)) => false,
+        _ => matches!(Encoding::of(ty), Encoding::Wrapped(_)),
+    }
+}
+
 /// Returns the `fields` cell of the table.
 pub(crate) fn cell(fields: &[Field]) -> String {
     let entry = |Field { name, encoding, .. }: &Field| match encoding {

@@ -8,7 +8,7 @@ use syn::{
     Variant,
 };
 
-use crate::fields::Field;
+use crate::fields::{Field, may_be_error};
 
 /// The keys that override a kind's defaults. They are also column names in the CSV format.
 pub(crate) const OVERRIDES: [&str; 5] = ["advice", "effect", "severity", "origin", "lost"];
@@ -100,7 +100,13 @@ fn row(variant: &Variant, default_origin: Option<&Ident>) -> Result<Row> {
     let kind = kind.ok_or_else(|| {
         error("needs a kind, such as `#[derrno(kind = TIMEOUT)]`; see `derrno::Kind`")
     })?;
-    let [_, _, _, origin, _] = &mut overrides;
+    let [_, effect, _, origin, _] = &mut overrides;
+    // A code has one verdict, which must cover a cause that is in doubt. `skip` says only that the
+    // cause is not logged.
+    let may_have_cause = variant.fields.iter().any(|field| may_be_error(&field.ty));
+    if effect.is_none() && kind != "OK" && may_have_cause {
+        *effect = Some(Ident::new("MAYBE_APPLIED", kind.span()));
+    }
     if origin.is_none() && kind != "OK" {
         *origin = default_origin.cloned();
     }

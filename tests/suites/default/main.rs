@@ -21,3 +21,4 @@ mod text;
 mod vendor;
 mod verdict;
 mod wire;
+mod wrapping;
