@@ -62,3 +62,18 @@ fn a_variant_with_a_cause_is_in_doubt_unless_it_states_its_effect() {
         }
     }
 }
+
+#[test]
+fn a_csv_row_with_a_cause_is_in_doubt_unless_it_states_its_effect() {
+    for (cells, effect) in [
+        ("unavailable,,port cause:code", Effect::MAYBE_APPLIED),
+        ("unavailable,not_applied,cause:code", Effect::NOT_APPLIED),
+        ("unavailable,,code", Effect::NOT_APPLIED),
+        ("ok,,cause:code", Effect::NONE),
+    ] {
+        let header = "domain,domain_number,native,name,message,kind,effect,fields";
+        let text = format!("{header}\nmeter,0x81,1,NETWORK,no reply,{cells}\n");
+        let domains = csv::read("meter.csv", text.as_bytes()).expect("a valid table");
+        assert_eq!(domains[0].rows[0].verdict.effect(), effect, "{cells}");
+    }
+}

@@ -249,6 +249,14 @@ impl<'a> Cells<'a> {
         cell
     }
 
+    fn is_error_with_cause(&self) -> bool {
+        let fields = crate::Field::parse_all(self.get("fields")).unwrap_or_default();
+        self.get("kind") != Kind::OK.name()
+            && fields
+                .iter()
+                .any(|field| field.ty == crate::FieldType::Code)
+    }
+
     /// Parses the row, or returns `None` if the row has no number. A built-in row may omit both its
     /// verdict and its message.
     pub(super) fn row(&mut self, domain: &Domain, line: usize, builtin: bool) -> Option<RowDecl> {
@@ -263,7 +271,12 @@ impl<'a> Cells<'a> {
                     .push("the kind is missing; fill in the column `kind`".to_owned());
             }
         }
-        let verdict = verdict(Verdict::from_kind(Kind::UNKNOWN), |column| self.get(column));
+        let cell = |column: &str| match (column, self.get(column)) {
+            // A code has one verdict, which must cover a cause that is in doubt.
+            ("effect", "") if self.is_error_with_cause() => Effect::MAYBE_APPLIED.name(),
+            (_, cell) => cell,
+        };
+        let verdict = verdict(Verdict::from_kind(Kind::UNKNOWN), cell);
         let verdict = verdict
             .map_err(|errors| self.errors.extend(errors))
             .unwrap_or(Verdict::from_kind(Kind::UNKNOWN));
