@@ -160,9 +160,10 @@ pub use convert::as_numbers;
 /// The enum needs a `domain` number from 0x80 to 0xff that is unique within the program, and a
 /// lower-case `name`. It may also set a default `origin`.
 ///
-/// Each variant needs an explicit discriminant, which is its native code, and a `kind`, which names
-/// a [`Kind`] constant. The keys `advice`, `effect`, `severity`, `origin` and `lost` override the
-/// kind's defaults with an [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`] value.
+/// Unless it is [transparent](#wrapping-another-error), each variant needs an explicit
+/// discriminant, which is its native code, and a `kind`, which names a [`Kind`] constant. The keys
+/// `advice`, `effect`, `severity`, `origin` and `lost` override the kind's defaults with an
+/// [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`] value.
 /// The first paragraph of the doc comment becomes the message, which is limited to 200 ASCII
 /// characters. Without a doc comment, the message is the variant's name split into lower-case
 /// words.
@@ -213,6 +214,32 @@ pub use convert::as_numbers;
 /// ```
 ///
 /// # Wrapping another error
+///
+/// To pass an error up unchanged, mark its variant `#[derrno(transparent)]`. The variant has exactly
+/// one field and no other keys, and forwards that error's code, status, verdict, delay and logged
+/// fields. It can be used together with thiserror's `#[from]`.
+///
+/// ```
+/// # use derrno::ToStatus;
+/// # #[derive(ToStatus)]
+/// # #[derrno(domain = 0x81, name = "pump")]
+/// # enum PumpError { #[derrno(kind = TIMEOUT)] NoResponse = 7 }
+/// #[derive(ToStatus)]
+/// enum AppError {
+///     #[derrno(transparent)]
+///     Pump(PumpError),
+///     #[derrno(transparent)]
+///     Modem(derrno::Status),
+/// }
+///
+/// let error = AppError::Pump(PumpError::NoResponse);
+/// assert_eq!(error.code(), PumpError::NoResponse.code());
+/// assert!(error.verdict().in_doubt());
+/// ```
+///
+/// A transparent variant needs no number, and derrno ignores one that is given. Rust still assigns
+/// it the next discriminant, so put it after the numbered variants. An enum with only transparent
+/// variants needs no domain, and gets none of the items below except the trait.
 ///
 /// A variant with its own `kind` is a new code, and an error in one of its fields is only a cause.
 /// The cause's advice, severity, lost resource and delay are ignored. It may be in doubt, so the

@@ -10,8 +10,8 @@ mod parse;
 #[proc_macro_derive(ToStatus, attributes(derrno))]
 pub fn derive_to_code(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let input = syn::parse_macro_input!(input as syn::DeriveInput);
-    match parse::domain(&input) {
-        Ok(domain) => emit::items(&input, &domain).into(),
+    match parse::declaration(&input) {
+        Ok(declaration) => emit::items(&input, &declaration).into(),
         Err(error) => error.into_compile_error().into(),
     }
 }

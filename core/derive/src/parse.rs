@@ -1,11 +1,11 @@
-//! Reads and validates a domain declaration.
+//! Reads and validates the declaration of an error enum.
 
 use syn::ext::IdentExt;
 use syn::meta::ParseNestedMeta;
 use syn::parse::Parse;
 use syn::{
-    Attribute, Data, DeriveInput, Error, Expr, ExprLit, Ident, Lit, LitInt, LitStr, Result, UnOp,
-    Variant,
+    Attribute, Data, DeriveInput, Error, Expr, ExprLit, Ident, Lit, LitInt, LitStr, Member, Result,
+    Type, UnOp, Variant,
 };
 
 use crate::fields::{Field, may_be_error};
@@ -15,6 +15,21 @@ pub(crate) const OVERRIDES: [&str; 5] = ["advice", "effect", "severity", "origin
 
 /// The maximum message length in the CSV format, in bytes.
 const MAX_MESSAGE: usize = 200;
+
+const MISPLACED_TRANSPARENT: &str = "put `#[derrno(transparent)]` on a variant";
+
+pub(crate) struct Declaration {
+    /// `None` if every variant is transparent.
+    pub(crate) domain: Option<Domain>,
+    pub(crate) transparent: Vec<Transparent>,
+}
+
+impl Declaration {
+    /// Returns the variants that have a code of their own.
+    pub(crate) fn rows(&self) -> &[Row] {
+        self.domain.as_ref().map_or(&[], |domain| &domain.rows)
+    }
+}
 
 pub(crate) struct Domain {
     pub(crate) number: u8,
@@ -35,7 +50,24 @@ pub(crate) struct Row {
     pub(crate) fields: Vec<Field>,
 }
 
-pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
+/// A variant that forwards everything to the error in its only field.
+pub(crate) struct Transparent {
+    pub(crate) variant: Ident,
+    pub(crate) name: String,
+    pub(crate) message: String,
+    pub(crate) member: Member,
+    pub(crate) ty: Type,
+}
+
+/// The keys in the attributes of a variant.
+#[derive(Default)]
+struct Keys {
+    is_transparent: bool,
+    kind: Option<Ident>,
+    overrides: [Option<Ident>; OVERRIDES.len()],
+}
+
+pub(crate) fn declaration(input: &DeriveInput) -> Result<Declaration> {
     let variants = match &input.data {
         Data::Enum(data) if !data.variants.is_empty() => &data.variants,
         _ => {
@@ -50,12 +82,44 @@ pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
         "domain" => set(&mut number, meta),
         "name" => set(&mut name, meta),
         "origin" => set(&mut origin, meta),
+        "transparent" => Err(meta.error(MISPLACED_TRANSPARENT)),
         _ => Err(meta.error("unknown key; use `domain`, `name` or `origin`")),
     })?;
-    let (Some(number), Some(name)) = (number, name) else {
-        let message = "the enum needs a domain number and a name, such as `#[derrno(domain = 0x81, name = \"pump\")]`";
-        return Err(Error::new_spanned(&input.ident, message));
+
+    let (mut rows, mut transparent, mut errors) = (Vec::new(), Vec::new(), None::<Error>);
+    for variant in variants {
+        let result = keys(variant).and_then(|keys| {
+            if keys.is_transparent {
+                transparent.push(transparent_variant(variant, &keys)?);
+            } else {
+                rows.push(row(variant, keys, origin.as_ref())?);
+            }
+            Ok(())
+        });
+        match (result, &mut errors) {
+            (Ok(()), _) => {}
+            (Err(error), Some(errors)) => errors.combine(error),
+            (Err(error), None) => errors = Some(error),
+        }
+    }
+    errors.map_or(Ok(()), Err)?;
+
+    let domain = match (number, name) {
+        // An unused domain is not an error, because `#[cfg]` may have removed its variants.
+        _ if rows.is_empty() => None,
+        (Some(number), Some(name)) => Some(domain(&number, name, rows)?),
+        _ => {
+            let message = "the enum needs a domain number and a name, such as `#[derrno(domain = 0x81, name = \"pump\")]`";
+            return Err(Error::new_spanned(&input.ident, message));
+        }
     };
+    Ok(Declaration {
+        domain,
+        transparent,
+    })
+}
+
+fn domain(number: &LitInt, name: LitStr, mut rows: Vec<Row>) -> Result<Domain> {
     let Ok(number @ 0x80..) = number.base10_parse::<u8>() else {
         return Err(Error::new_spanned(
             number,
@@ -69,36 +133,63 @@ pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
             "a domain name starts with a letter and has only lower-case letters, digits and `_`";
         return Err(Error::new_spanned(name, message));
     }
-
-    let (mut rows, mut errors) = (Vec::new(), None::<Error>);
-    for variant in variants {
-        match (row(variant, origin.as_ref()), &mut errors) {
-            (Ok(row), _) => rows.push(row),
-            (Err(error), Some(errors)) => errors.combine(error),
-            (Err(error), None) => errors = Some(error),
-        }
-    }
     // There is no need to check for duplicate discriminants, because the compiler rejects them.
     rows.sort_by_key(|row| row.native);
-    errors.map_or(Ok(Domain { number, name, rows }), Err)
+    Ok(Domain { number, name, rows })
 }
 
-fn row(variant: &Variant, default_origin: Option<&Ident>) -> Result<Row> {
-    let name = variant.ident.unraw().to_string();
-    let error = |message: &str| Error::new_spanned(&variant.ident, format!("`{name}` {message}"));
-
-    let (mut kind, mut overrides) = (None::<Ident>, [const { None }; OVERRIDES.len()]);
+fn keys(variant: &Variant) -> Result<Keys> {
+    let mut keys = Keys::default();
     each_key(&variant.attrs, |key, meta| {
         match OVERRIDES.iter().position(|known| *known == key) {
-            Some(i) => set(&mut overrides[i], meta),
-            None if key == "kind" => set(&mut kind, meta),
+            Some(i) => set(&mut keys.overrides[i], meta),
+            None if key == "kind" => set(&mut keys.kind, meta),
+            None if key == "transparent" => set_flag(&mut keys.is_transparent, meta),
             None => Err(meta.error(
-                "unknown key; use `kind`, `advice`, `effect`, `severity`, `origin` or `lost`",
+                "unknown key; use `kind`, `advice`, `effect`, `severity`, `origin`, `lost` or `transparent`",
             )),
         }
     })?;
-    let kind = kind.ok_or_else(|| {
-        error("needs a kind, such as `#[derrno(kind = TIMEOUT)]`; see `derrno::Kind`")
+    Ok(keys)
+}
+
+fn transparent_variant(variant: &Variant, keys: &Keys) -> Result<Transparent> {
+    let name = variant.ident.unraw().to_string();
+    let error = |consequence: &str| {
+        let message = format!("`{name}` is transparent, so {consequence}");
+        Err(Error::new_spanned(&variant.ident, message))
+    };
+    if keys.kind.is_some() || keys.overrides.iter().any(Option::is_some) {
+        return error("it has the verdict of its field; remove `transparent` or the other keys");
+    }
+    let mut members = variant.fields.members().zip(&variant.fields);
+    let (Some((member, field)), None) = (members.next(), members.next()) else {
+        return error("it must have exactly one field, the error that it wraps");
+    };
+    if fields(variant)?.is_empty() {
+        return error(
+            "its field cannot be skipped; if that has no status, give the variant a `kind` instead",
+        );
+    }
+    Ok(Transparent {
+        variant: variant.ident.clone(),
+        message: summary(&variant.attrs).unwrap_or_else(|| words(&name)),
+        name,
+        member,
+        ty: field.ty.clone(),
+    })
+}
+
+fn row(variant: &Variant, keys: Keys, default_origin: Option<&Ident>) -> Result<Row> {
+    let name = variant.ident.unraw().to_string();
+    let error = |message: &str| Error::new_spanned(&variant.ident, format!("`{name}` {message}"));
+
+    let (fields, mut overrides) = (fields(variant)?, keys.overrides);
+    let kind = keys.kind.ok_or_else(|| {
+        error(
+            "needs a kind, such as `#[derrno(kind = TIMEOUT)]` (see `derrno::Kind`), or \
+             `#[derrno(transparent)]` if it only passes another error up",
+        )
     })?;
     let [_, effect, _, origin, _] = &mut overrides;
     // A code has one verdict, which must cover a cause that is in doubt. `skip` says only that the
@@ -145,7 +236,7 @@ fn row(variant: &Variant, default_origin: Option<&Ident>) -> Result<Row> {
         message,
         kind,
         overrides,
-        fields: fields(variant)?,
+        fields,
     })
 }
 
@@ -153,12 +244,10 @@ fn fields(variant: &Variant) -> Result<Vec<Field>> {
     let mut fields = Vec::new();
     for (index, field) in variant.fields.iter().enumerate() {
         let mut is_skipped = false;
-        each_key(&field.attrs, |key, meta| {
-            if key != "skip" {
-                return Err(meta.error("unknown key; a field accepts only `skip`"));
-            }
-            is_skipped = true;
-            Ok(())
+        each_key(&field.attrs, |key, meta| match key {
+            "skip" => set_flag(&mut is_skipped, meta),
+            "transparent" => Err(meta.error(MISPLACED_TRANSPARENT)),
+            _ => Err(meta.error("unknown key; a field accepts only `skip`")),
         })?;
         if !is_skipped {
             fields.push(Field::new(field, index, variant.fields.len())?);
@@ -190,6 +279,17 @@ fn set<T: Parse>(slot: &mut Option<T>, meta: &ParseNestedMeta<'_>) -> Result<()>
     if meta.input.peek(syn::Token![::]) {
         return Err(meta.error("write only the name of the constant, such as `kind = TIMEOUT`"));
     }
+    Ok(())
+}
+
+fn set_flag(flag: &mut bool, meta: &ParseNestedMeta<'_>) -> Result<()> {
+    if *flag {
+        return Err(meta.error("duplicate key"));
+    }
+    if !meta.input.is_empty() && !meta.input.peek(syn::Token![,]) {
+        return Err(meta.error("this key takes no value"));
+    }
+    *flag = true;
     Ok(())
 }
 
@@ -257,7 +357,7 @@ mod tests {
     /// Returns the error messages for a declaration.
     fn errors(source: &str) -> Vec<String> {
         let input = syn::parse_str(source).expect("valid Rust");
-        super::domain(&input)
+        super::declaration(&input)
             .err()
             .into_iter()
             .flatten()
@@ -269,6 +369,7 @@ mod tests {
     fn an_invalid_domain_is_rejected_with_a_remedy() {
         for (attribute, expected) in [
             ("", "needs a domain number and a name"),
+            ("#[derrno(transparent)]", "on a variant"),
             (
                 "#[derrno(domain = 0x81)]",
                 "needs a domain number and a name",
@@ -343,6 +444,28 @@ mod tests {
                 "#[derrno(kind = IO)] A { \u{e9}tat: u8 } = 1",
                 "must be ASCII",
             ),
+            ("A(E)", "or `#[derrno(transparent)]`"),
+            ("#[derrno(transparent)] A", "exactly one field"),
+            ("#[derrno(transparent)] A(E, u8)", "exactly one field"),
+            (
+                "#[derrno(transparent)] A(E, #[derrno(skip)] u8)",
+                "exactly one field",
+            ),
+            (
+                "#[derrno(transparent)] A(#[derrno(skip)] E)",
+                "cannot be skipped",
+            ),
+            (
+                "#[derrno(transparent, kind = IO)] A(E)",
+                "the verdict of its field",
+            ),
+            (
+                "#[derrno(severity = FATAL)] #[derrno(transparent)] A(E)",
+                "the verdict of its field",
+            ),
+            ("#[derrno(transparent = true)] A(E)", "takes no value"),
+            ("#[derrno(transparent, transparent)] A(E)", "duplicate key"),
+            ("A(#[derrno(transparent)] E)", "on a variant"),
             (&long, "more than 200 bytes"),
         ]
         .into_iter()

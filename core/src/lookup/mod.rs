@@ -27,9 +27,12 @@ use crate::verdict::Verdict;
 
 /// An error that has a [`Status`]. The logger and the retry loop accept any such error.
 ///
-/// With the `derive` feature, this trait can be derived for an error enum. A hand-written wrapper
-/// must forward [`status`](Self::status), [`verdict`](Self::verdict) and
-/// [`retry_after`](Self::retry_after):
+/// With the `derive` feature, this trait can be derived for an error enum. To wrap other errors,
+/// derive it with a `#[derrno(transparent)]` variant for each.
+///
+/// **Do not wrap a derived error by hand.** A hand-written wrapper drops the logged fields, as a
+/// [`Failure`] does, and `derrno decode` then prints any further arguments of `log!` under their
+/// names. To wrap any other error, forward these three methods:
 ///
 /// ```
 /// # #[cfg(all(feature = "std", feature = "errno"))] {
@@ -61,7 +64,8 @@ use crate::verdict::Verdict;
 /// # }
 /// ```
 ///
-/// The trait is not dyn compatible; use a [`Status`] to hold any error.
+/// The trait is not dyn compatible; to hold errors of several types, use an enum with transparent
+/// variants.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` does not have a derrno status",
     note = "for a `Code`, pass the `Status` that it came from, or use `Status::from_code`",

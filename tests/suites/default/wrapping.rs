@@ -3,8 +3,11 @@
 use std::io;
 use std::time::Duration;
 
-use derrno::{Effect, Operation, Status, ToStatus, no_response};
+use derrno::log::Args;
+use derrno::retry::Failure;
+use derrno::{Code, Effect, Facts, Operation, Status, ToStatus, no_response};
 use derrno_codes::{csv, custom};
+use derrno_tests::catalog::rows;
 
 #[derive(Debug, ToStatus)]
 #[derrno(domain = 0xe0, name = "meter")]
@@ -76,4 +79,64 @@ fn a_csv_row_with_a_cause_is_in_doubt_unless_it_states_its_effect() {
         let domains = csv::read("meter.csv", text.as_bytes()).expect("a valid table");
         assert_eq!(domains[0].rows[0].verdict.effect(), effect, "{cells}");
     }
+}
+
+#[derive(Debug, thiserror::Error, ToStatus)]
+#[derrno(domain = 0xe1, name = "service")]
+#[repr(u8)]
+enum ServiceError<E> {
+    #[error("stopped")]
+    #[derrno(kind = CLOSED)]
+    Stopped { pending: u8 } = 1,
+    #[error("the backend failed")]
+    #[derrno(transparent)]
+    Backend { error: E } = 2,
+}
+
+#[derive(Debug, thiserror::Error, ToStatus)]
+enum AppError<E> {
+    #[error(transparent)]
+    #[derrno(transparent)]
+    Service(#[from] ServiceError<E>),
+    #[error(transparent)]
+    #[derrno(transparent)]
+    Io(#[from] io::Error),
+}
+
+/// Returns everything that the logger and the retry loop learn from an error.
+fn meaning(error: impl ToStatus) -> (Code, Failure, Args) {
+    let fields = error.append_fields(Args::new([]));
+    (error.code(), Failure::new(&error), fields)
+}
+
+fn assert_passes_up(error: &impl ToStatus) {
+    let wrapped = AppError::from(ServiceError::Backend { error });
+    assert_eq!(meaning(wrapped), meaning(error));
+}
+
+#[test]
+fn a_transparent_variant_means_what_its_field_does() {
+    for row in rows() {
+        assert_passes_up(&row.status().with_facts(Facts::SENT_ONCE));
+        assert_passes_up(&io::Error::from_raw_os_error(row.native()));
+    }
+    assert_passes_up(&Failure::new(&no_response()).retry_after(500));
+    assert_passes_up(&MeterError::Warming(-40, "inlet", [0.5]));
+    assert_passes_up(&MeterError::Network(lost_reply()));
+    assert_eq!(sends(AppError::<Status>::from(lost_reply())), 1);
+    // `log!` relies on this to reject arguments that do not fit.
+    assert_eq!(AppError::<MeterError>::FIELD_WORDS, MeterError::FIELD_WORDS);
+}
+
+#[test]
+fn a_mixed_enum_has_rows_only_for_its_own_codes() {
+    type Service = ServiceError<Status>;
+    let (code, _, fields) = meaning(AppError::from(Service::Stopped { pending: 3 }));
+    assert_eq!((code, &*fields), (Code::new(Service::DOMAIN, 1), &[3][..]));
+    assert!(
+        Service::table()
+            .rows()
+            .map(|row| row.name())
+            .eq(["Stopped"])
+    );
 }

@@ -344,6 +344,14 @@ fn several_call_sites_link_only_their_tables() {
     }
 }
 
+#[test]
+fn a_transparent_enum_links_only_the_tables_of_its_members() {
+    for board in &BOARDS {
+        let linked = linked_domains(&Elf::read(&board.build().join("size-transparent")));
+        assert_eq!(linked, ["lwip"], "{}", board.target);
+    }
+}
+
 /// With `opt-level = "z"`, the compiler inlines little that is not marked `inline(always)`.
 #[test]
 fn the_smallest_profile_links_the_same_tables() {
