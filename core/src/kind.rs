@@ -441,6 +441,8 @@ impl Kind {
     }
 
     /// Returns the number of the closest gRPC status, from 0 to 16.
+    ///
+    /// This ignores doubt. To report an error, use [`Verdict::to_grpc`](crate::Verdict::to_grpc).
     #[must_use]
     pub const fn to_grpc(self) -> i32 {
         self.grpc().number() as i32
@@ -454,6 +456,8 @@ impl Kind {
 
     /// Returns the closest HTTP status, such as 404. The result may be 499 (client closed request),
     /// which is widely used but not registered with IANA.
+    ///
+    /// This ignores doubt. To report an error, use [`Verdict::to_http`](crate::Verdict::to_http).
     #[must_use]
     pub const fn to_http(self) -> u16 {
         self.row().http
@@ -461,7 +465,7 @@ impl Kind {
 
     /// Returns the closest errno value, numbered as on Linux. A success maps to 0.
     ///
-    /// For a specific error, [`Status::to_errno`](crate::Status::to_errno) may be more precise.
+    /// This ignores doubt. To report an error, use [`Status::to_errno`](crate::Status::to_errno).
     #[must_use]
     pub const fn to_errno(self) -> i32 {
         self.errno().number() as i32

@@ -1,4 +1,8 @@
-//! The error schemes that a kind can be converted to: gRPC statuses and POSIX errno values.
+//! The error schemes that a kind can be converted to: gRPC statuses, HTTP statuses and POSIX errno
+//! values.
+//!
+//! The codes that are in doubt are listed here, so that a conversion does not need the tables of
+//! those systems. tests/suites/default/conversions.rs compares the lists with the tables.
 
 /// A gRPC status code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -70,4 +74,40 @@ names! { Errno, "EIO",
     118 ENOTNAM 119 ENAVAIL 120 EISNAM 121 EREMOTEIO 122 EDQUOT 123 ENOMEDIUM 124 EMEDIUMTYPE 125 ECANCELED
     126 ENOKEY 127 EKEYEXPIRED 128 EKEYREVOKED 129 EKEYREJECTED 130 EOWNERDEAD 131 ENOTRECOVERABLE 132 ERFKILL
     133 EHWPOISON
+}
+
+macro_rules! in_doubt {
+    ($type:ident, $fallback:ident, $($ident:ident)*) => {
+        impl $type {
+            /// Returns this code if it is in doubt, and otherwise a generic error that is.
+            pub(crate) const fn with_doubt(self) -> $type {
+                match self {
+                    $($type::$ident)|* => self,
+                    _ => $type::$fallback,
+                }
+            }
+        }
+    };
+}
+
+in_doubt! { Grpc, UNKNOWN,
+    CANCELLED DEADLINE_EXCEEDED NOT_FOUND ALREADY_EXISTS RESOURCE_EXHAUSTED FAILED_PRECONDITION
+    ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL UNAVAILABLE DATA_LOSS
+}
+
+in_doubt! { Errno, EIO,
+    EPERM ENOENT EINTR EAGAIN ENOMEM EACCES EEXIST ENODEV EINVAL ENOSPC EPIPE ETIME ENOSR ENONET
+    ENOLINK ECOMM EPROTO EBADMSG EREMCHG ERESTART ESTRPIPE EMSGSIZE ENOPROTOOPT ENOTSUP
+    EADDRNOTAVAIL ENETDOWN ENETUNREACH ENETRESET ECONNABORTED ECONNRESET ENOBUFS ENOTCONN ESHUTDOWN
+    ETIMEDOUT ECONNREFUSED EHOSTDOWN EHOSTUNREACH EALREADY EINPROGRESS ESTALE EREMOTEIO EDQUOT
+    ECANCELED
+}
+
+/// Returns the HTTP status of a kind if it is in doubt, and otherwise a generic error that is.
+pub(crate) const fn http_with_doubt(status: u16) -> u16 {
+    const INTERNAL_SERVER_ERROR: u16 = 500;
+    match status {
+        404 | 409 | 410 | 499 | 502 | 503 | 504 => status,
+        _ => INTERNAL_SERVER_ERROR,
+    }
 }

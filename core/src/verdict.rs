@@ -2,6 +2,7 @@
 
 use crate::doubt::{Doubt, Facts};
 use crate::kind::Kind;
+use crate::projection::{Grpc, http_with_doubt};
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 
 /// The classification of a code, packed into 32 bits. An all-zero value means success.
@@ -283,6 +284,50 @@ impl Verdict {
     #[must_use]
     pub const fn is_ok(self) -> bool {
         self.0 & (Verdict::UNLISTED | Verdict::KIND_MASK) == 0
+    }
+
+    /// Returns the closest HTTP status that keeps the doubt.
+    ///
+    /// This is [the kind's status](Kind::to_http), or 500 if the write is in doubt and that status
+    /// would mean "not applied". [`Facts`] that clear the doubt restore the kind's status.
+    ///
+    /// ```
+    /// use derrno::codes::fluss;
+    /// use derrno::{Facts, Status};
+    ///
+    /// // A client may resend a request after a 421, but this write may have been applied.
+    /// let status = Status::from_code(fluss::NOT_LEADER_OR_FOLLOWER);
+    /// assert_eq!(status.verdict().to_http(), 500);
+    /// assert_eq!(status.with_facts(Facts::READ).verdict().to_http(), 421);
+    /// ```
+    #[must_use]
+    pub const fn to_http(self) -> u16 {
+        let closest = self.kind().to_http();
+        if self.in_doubt() {
+            http_with_doubt(closest)
+        } else {
+            closest
+        }
+    }
+
+    /// Returns the number of the closest gRPC status that keeps the doubt, from 0 to 16.
+    ///
+    /// This is [the kind's status](Kind::to_grpc), or 2 (`UNKNOWN`) if the write is in doubt and
+    /// that status would mean "not applied".
+    #[must_use]
+    pub const fn to_grpc(self) -> i32 {
+        self.grpc().number() as i32
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn grpc(self) -> Grpc {
+        let closest = self.kind().grpc();
+        if self.in_doubt() {
+            closest.with_doubt()
+        } else {
+            closest
+        }
     }
 }
 

@@ -211,13 +211,13 @@ class Status:
         """The HTTP-like status that accompanies the code, or 0 if there is none."""
     @property
     def errno(self) -> str:
-        """The name of the closest errno, or "OK" for a success."""
+        """The name of the closest errno, "EIO" if that would lose the doubt, or "OK" on success."""
     @property
     def grpc(self) -> str:
-        """The name of the closest gRPC status."""
+        """The name of the closest gRPC status, or "UNKNOWN" if that would lose the doubt."""
     @property
     def http(self) -> int:
-        """The closest HTTP status."""
+        """The closest HTTP status, or 500 if that would lose the doubt."""
     @property
     def parents(self) -> list[Status]:
         """The direct base classes of an exception class. There are at most two."""

@@ -451,22 +451,22 @@ impl PyStatus {
         self.row().map_or(0, |row| row.http_status())
     }
 
-    /// The name of the closest errno, or "OK" for a success.
+    /// The name of the closest errno, "EIO" if that would lose the doubt, or "OK" on success.
     #[getter]
     fn errno(&self) -> &'static str {
         self.status.errno().name()
     }
 
-    /// The name of the closest gRPC status.
+    /// The name of the closest gRPC status, or "UNKNOWN" if that would lose the doubt.
     #[getter]
     fn grpc(&self) -> &'static str {
-        self.verdict().kind().grpc().name()
+        self.verdict().grpc().name()
     }
 
-    /// The closest HTTP status.
+    /// The closest HTTP status, or 500 if that would lose the doubt.
     #[getter]
     fn http(&self) -> u16 {
-        self.verdict().kind().to_http()
+        self.verdict().to_http()
     }
 
     /// The direct base classes of an exception class. There are at most two.

@@ -5,8 +5,8 @@
 //!
 //! - [`Status`] implements `core::error::Error`, so `?` converts it to `Box<dyn Error>` or
 //!   `anyhow::Error`.
-//! - `tonic::Code::from(kind.to_grpc())` converts a kind to a gRPC status.
-//! - `http::StatusCode::from_u16(kind.to_http())` converts it to an HTTP status.
+//! - `tonic::Code::from(verdict.to_grpc())` converts a verdict to a gRPC status.
+//! - `http::StatusCode::from_u16(verdict.to_http())` converts it to an HTTP status.
 //! - `tracing` accepts a status as `error = %status`.
 
 #[cfg(any(

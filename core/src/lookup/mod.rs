@@ -463,6 +463,8 @@ impl Status {
 
     /// Returns the closest errno value, numbered as on Linux. For an unlisted code, it is derived
     /// from the kind of the verdict.
+    ///
+    /// The result is `EIO` if the write is in doubt and the closest value would mean "not applied".
     #[must_use]
     pub fn to_errno(self) -> i32 {
         self.errno().number().into()
@@ -472,10 +474,15 @@ impl Status {
     #[inline]
     #[must_use]
     pub fn errno(self) -> Errno {
-        self.attributes().map_or_else(
-            || self.verdict().kind().errno(),
-            |attributes| attributes.errno,
-        )
+        let verdict = self.verdict();
+        let closest = self
+            .attributes()
+            .map_or(verdict.kind().errno(), |attributes| attributes.errno);
+        if verdict.in_doubt() {
+            closest.with_doubt()
+        } else {
+            closest
+        }
     }
 
     /// Returns whether the peer closes the connection after this error. Returns `false` for an

@@ -132,7 +132,7 @@ impl Row {
         self.meta().status
     }
 
-    /// Returns the closest errno.
+    /// Returns the closest errno, ignoring doubt.
     #[doc(hidden)]
     #[must_use]
     pub fn errno(&self) -> Errno {

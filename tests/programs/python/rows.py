@@ -94,6 +94,10 @@ def same(domain, number, native, context, facts):
         pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}")(theirs).decode()))
     grpc = Status(NUMBERS["grpc"], 0, 0, lib.derrno_to_grpc(word))
     pairs.append((ours.grpc, lib.derrno_name(grpc).decode()))
+    pairs.append((ours.http, lib.derrno_to_http(word)))
+    if ours.in_doubt:
+        for converted in f"errno:{ours.errno}", f"http:{ours.http}", f"grpc:{ours.grpc}":
+            assert derrno.Status.parse(converted).in_doubt, f"{ours!r} becomes {converted}"
     pairs.append(((ours.aliases + [""])[0], lib.derrno_alias(theirs, c.c_size_t(0)).decode()))
     pairs.append(
         (

@@ -57,7 +57,7 @@ fn every_column_agrees_with_the_rows_in_every_context() {
                 "{code}"
             );
             assert_eq!(
-                code.errno(),
+                code.with_facts(derrno::Facts::READ).errno(), // doubt can replace the value
                 row.map_or(verdict.kind().errno(), |row| row.errno()),
                 "{code}"
             );

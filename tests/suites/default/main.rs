@@ -3,6 +3,7 @@
 mod c_api;
 mod catalog;
 mod columns;
+mod conversions;
 mod custom_tables;
 mod custom_tables_csv;
 mod documents;

@@ -170,7 +170,7 @@ fn rust_dump() -> String {
             "{code}|{:08x}|{}|{}|{}|{}|{}|{}|{}|{}|{}|{}\n",
             row.verdict().bits(),
             row.http_status(),
-            row.errno().number(),
+            code.to_errno(),
             u8::from(row.closes()) + 2 * u8::from(row.is_retired()),
             native(row.parent()),
             native(row.second_parent()),

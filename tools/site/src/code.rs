@@ -159,7 +159,6 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
 /// Renders the fields of the verdict and their sources.
 fn fields(row: &Row) -> Markup {
     let verdict = row.verdict();
-    let kind = verdict.kind();
     let field =
         |name: &str, text: &str| html! { @if !text.is_empty() { dt { (name) } dd { (text) } } };
     html! {
@@ -173,7 +172,7 @@ fn fields(row: &Row) -> Markup {
                 (field("Lost", &format!("{}: {}", verdict.lost(), words::lost(verdict.lost()))))
                 (field("Severity", verdict.severity().name()))
                 (field("Reported by", verdict.origin().name()))
-                (field("Maps to", &format!("gRPC {}, HTTP {}, errno {}", kind.grpc().name(), kind.to_http(), row.errno().name())))
+                (field("Maps to", &format!("gRPC {}, HTTP {}, errno {}", verdict.grpc().name(), verdict.to_http(), row.status().errno().name())))
                 (field("Aliases", &row.aliases().collect::<Vec<_>>().join(", ")))
                 (field("Raised as", &row.raised_as().map_or(String::new(), words::chain)))
                 (field("Subclass of", &row.parent().map_or(String::new(), words::chain)))

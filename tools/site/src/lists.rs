@@ -66,7 +66,7 @@ pub(crate) fn kind(kind: Kind) -> String {
     };
     Page { title: &format!("{title}, in every system"), about: &about, up: "../../" }.with(html! {
         h1 { (title) }
-        p.about { "This kind maps to gRPC " (kind.grpc().name()) ", HTTP " (kind.to_http()) ", errno " (kind.errno().name()) "." }
+        p.about { "Ignoring doubt, this kind maps to gRPC " (kind.grpc().name()) ", HTTP " (kind.to_http()) ", errno " (kind.errno().name()) "." }
         (list("../../", rows(), true))
     })
 }

@@ -71,8 +71,8 @@ pub(super) fn write(code: Status, printed_by: &str, out: &mut impl Write) -> Out
         "maps to",
         &format!(
             "gRPC {}, HTTP {}, errno {}",
-            kind.grpc().name(),
-            kind.to_http(),
+            verdict.grpc().name(),
+            verdict.to_http(),
             code.errno().name()
         ),
     )?;

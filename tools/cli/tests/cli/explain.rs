@@ -648,3 +648,16 @@ fn the_number_and_text_that_pdo_passes_on_are_certain() {
         "{text}"
     );
 }
+
+#[test]
+fn the_conversions_of_a_code_keep_its_doubt() {
+    for (code, expected) in [
+        ("errno:33+resent", "HTTP 500, errno EIO"),
+        ("errno:33+read", "errno EDOM"),
+        ("http:400+resent", "gRPC UNKNOWN, HTTP 500"),
+        ("http:400", "gRPC INVALID_ARGUMENT, HTTP 400"),
+    ] {
+        let text = prints(&["explain", "--full", code]);
+        assert!(text.contains(expected), "{text}");
+    }
+}

@@ -1,0 +1,53 @@
+//! A conversion to errno, HTTP or gRPC keeps the doubt, and changes nothing else.
+
+use derrno::codes::{errno, grpc, http};
+use derrno::{Code, Domain, Effect, Facts, Kind, Status, Verdict};
+use derrno_tests::catalog::rows;
+
+/// Checks a conversion against the table of the system that it converts to.
+#[track_caller]
+fn check(verdict: Verdict, converted: i32, closest: i32, fallback: Code) {
+    let in_doubt = |native| Status::new(fallback.domain(), native).verdict().in_doubt();
+    let loses_doubt = |native| verdict.in_doubt() && !in_doubt(native);
+    assert!(!loses_doubt(converted), "{verdict} becomes {converted}");
+    let expected = if loses_doubt(closest) {
+        fallback.native()
+    } else {
+        closest
+    };
+    assert_eq!(converted, expected, "{verdict}");
+}
+
+fn check_verdict(verdict: Verdict) {
+    let kind = verdict.kind();
+    check(verdict, verdict.to_grpc(), kind.to_grpc(), grpc::UNKNOWN);
+    let (converted, closest) = (verdict.to_http().into(), kind.to_http().into());
+    check(verdict, converted, closest, http::INTERNAL_SERVER_ERROR);
+}
+
+#[test]
+fn every_status_keeps_its_doubt_with_any_facts() {
+    let listed = rows().map(|row| (row.status(), row.errno()));
+    let unlisted = Domain::ALL.iter().map(|domain| {
+        let status = Status::new(*domain, i32::MAX);
+        (status, status.verdict().kind().errno())
+    });
+    for (status, closest) in listed.chain(unlisted) {
+        // The last value is a fact from a later release.
+        for facts in (0..=1 << Facts::ALL.len()).map(Facts::from_bits) {
+            let status = status.with_facts(facts);
+            let (verdict, closest) = (status.verdict(), closest.number().into());
+            check(verdict, status.to_errno(), closest, errno::EIO);
+            check_verdict(verdict);
+        }
+    }
+}
+
+#[test]
+fn every_custom_verdict_keeps_its_doubt() {
+    for kind in (0..=u8::MAX).map(Kind::from_number) {
+        for effect in Effect::ALL {
+            check_verdict(Verdict::from_kind(kind).with_effect(*effect));
+        }
+    }
+}
