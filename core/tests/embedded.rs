@@ -13,7 +13,7 @@ use std::fmt::Debug;
 
 use derrno::codes::embedded;
 use derrno::retry::Failure;
-use derrno::{Effect, Kind, Operation, Status, ToStatus};
+use derrno::{Domain, Effect, Facts, Kind, Operation, Status, ToStatus};
 use embassy_net::{dns, tcp, udp};
 use embedded_hal::i2c::NoAcknowledgeSource;
 use embedded_hal::{digital, i2c, pwm, spi};
@@ -151,5 +151,24 @@ fn a_kind_converts_to_the_closest_io_error_kind() {
         (Kind::PROTOCOL, ErrorKind::InvalidData),
     ] {
         assert_eq!(ErrorKind::from(kind), expected, "{kind}");
+    }
+}
+
+#[test]
+fn the_io_error_kind_of_a_status_keeps_its_doubt() {
+    let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
+    for row in tables.flat_map(|table| table.rows()) {
+        for facts in [Facts::NONE, Facts::RESENT, Facts::READ] {
+            let status = row.status().with_facts(facts);
+            let closest = ErrorKind::from(status.verdict().kind());
+            if status.verdict().in_doubt() && !closest.verdict().in_doubt() {
+                assert!(
+                    WriteFmtError::Other(status).verdict().in_doubt(),
+                    "{status}"
+                );
+            } else {
+                assert_eq!(embedded_io::Error::kind(&status), closest, "{status}");
+            }
+        }
     }
 }

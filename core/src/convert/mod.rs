@@ -68,7 +68,8 @@ pub(crate) fn wrapped_status(error: &std::io::Error) -> Option<Status> {
     })
 }
 
-/// Converts to the closest `std::io::ErrorKind`, or to `Other` if there is none.
+/// Converts to the closest `std::io::ErrorKind`, or to `Other` if there is none. This ignores
+/// doubt.
 ///
 /// ```
 /// use std::io::ErrorKind;
@@ -119,7 +120,8 @@ impl From<Status> for std::io::Error {
     }
 }
 
-/// Converts to the closest `embedded_io::ErrorKind`, or to `Other` if there is none.
+/// Converts to the closest `embedded_io::ErrorKind`, or to `Other` if there is none. This ignores
+/// doubt.
 ///
 /// ```
 /// use derrno::Kind;
@@ -148,10 +150,17 @@ impl From<Kind> for embedded_io::ErrorKind {
     }
 }
 
-/// Allows a driver to declare `type Error = Status`.
+/// Allows a driver to declare `type Error = Status`. The kind is the closest one, or `Other` if the
+/// write is in doubt and the closest kind would mean "not applied".
 #[cfg(feature = "embedded-io")]
 impl embedded_io::Error for Status {
     fn kind(&self) -> embedded_io::ErrorKind {
-        self.verdict().kind().into()
+        use embedded_io::ErrorKind::{AlreadyExists, NotFound, Other};
+        let verdict = self.verdict();
+        match verdict.kind().into() {
+            // The other kinds are in doubt. Looking that up would link another table.
+            NotFound | AlreadyExists if verdict.in_doubt() => Other,
+            closest => closest,
+        }
     }
 }
