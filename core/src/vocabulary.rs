@@ -210,17 +210,18 @@ open_fields! {
     /// [`may_retry`](crate::Verdict::may_retry). Before any retry, replace what was [`Lost`]. If
     /// you stop, the [`Effect`] says whether this attempt may have been applied.
     ///
-    /// The function below handles one attempt of a write. After several, an earlier one may still
-    /// be in doubt, which a [`Request`](crate::retry::Request) remembers for you.
+    /// The function below is only for a single write. For other operations, an earlier step or
+    /// attempt may be in doubt even if this error is not, so use a
+    /// [`Request`](crate::retry::Request), which keeps track of that.
     ///
     /// ```
     /// use derrno::codes::zookeeper;
     /// use derrno::{Advice, Effect, Operation, Status};
     ///
-    /// // Before any resend, the caller must replace `verdict.lost()`, such as a transaction.
-    /// fn next_step(status: Status, operation: Operation) -> &'static str {
+    /// // Before any resend, the caller must replace `verdict.lost()`, such as a connection.
+    /// fn next_step(status: Status) -> &'static str {
     ///     let verdict = status.verdict();
-    ///     match (verdict.advice(), verdict.may_retry(operation)) {
+    ///     match (verdict.advice(), verdict.may_retry(Operation::SINGLE_WRITE)) {
     ///         (_, false) if verdict.in_doubt() => "stop in doubt",
     ///         (Advice::NONE, _) => "proceed",
     ///         (_, false) if verdict.effect() == Effect::APPLIED => "stop; the write was applied",
@@ -228,7 +229,7 @@ open_fields! {
     ///         (Advice::BACKOFF, true) => "wait and resend",
     ///         (Advice::REFRESH, true) => "wait, find the leader and resend",
     ///         (Advice::RECONNECT, true) => "reconnect and resend",
-    ///         (Advice::REDO, true) => "read again and rerun",
+    ///         (Advice::REDO, _) => "stop and report a conflict",
     ///         (Advice::CONTINUE, true) => "call the same function again",
     ///         (Advice::FIX_REQUEST, _) => "stop and ask the caller for a change",
     ///         (Advice::FIX_CONFIG, _) => "stop and alert an operator",
@@ -237,11 +238,10 @@ open_fields! {
     /// }
     ///
     /// let throttled = zookeeper::from_client(-127, 0); // THROTTLEDOP
-    /// assert_eq!(next_step(throttled, Operation::SINGLE_WRITE), "wait and resend");
+    /// assert_eq!(next_step(throttled), "wait and resend");
     ///
     /// let disconnected = zookeeper::from_client(-4, 0); // CONNECTIONLOSS
-    /// assert_eq!(next_step(disconnected, Operation::IDEMPOTENT), "reconnect and resend");
-    /// assert_eq!(next_step(disconnected, Operation::SINGLE_WRITE), "stop in doubt");
+    /// assert_eq!(next_step(disconnected), "stop in doubt");
     /// ```
     Advice 4 {
         /// No action is needed.
