@@ -94,7 +94,7 @@ fn defmt_prints_names_that_are_not_in_flash_and_shares_a_uart_with_frames() {
 
 #[test]
 fn the_short_rust_examples_of_the_guide_run() {
-    let source = ["guide", "probe"]
+    let source = ["guide", "modules", "probe"]
         .map(|name| read(&format!("tests/programs/firmware/rust/src/bin/{name}.rs")))
         .concat();
     let guide = read("docs/FIRMWARE.md");

@@ -14,6 +14,7 @@ pub(crate) mod embassy;
 mod esp32c3;
 mod layout;
 mod log;
+mod modules;
 mod peer;
 mod ports;
 mod sizes;
