@@ -416,3 +416,37 @@ fn a_failure_to_load_the_database_is_not_a_lost_connection() {
     assert!(!found.is_empty());
     assert!(found.iter().all(|finding| finding.code().is_none()));
 }
+
+#[test]
+fn a_positive_number_in_a_zephyr_log_is_a_code_only_if_it_is_called_errno() {
+    let codes = |line: &str| {
+        let found = derrno_text::recognize(format!("[00:00:02.114,000] {line}").as_bytes());
+        Vec::from_iter(found.iter().filter_map(|one| one.code()?.name()))
+    };
+    for line in [
+        "<err> os: >>> ZEPHYR FATAL ERROR 2: Stack overflow on CPU 0",
+        "<wrn> bt_conn: Connection failed (err 2)",
+        "<err> app: MQTT connect failed 5",
+        "<err> app: Failed to connect: 2",
+        "<err> app: socket status: 4",
+        "<err> app: poll error: 8",
+        // Another system must not claim the number instead.
+        "<err> app: MQTT publish failed, err 12",
+        "<err> app: MQTT publish failed, err 128",
+        "<err> app: MQTT connect failed, err 2",
+    ] {
+        assert_eq!(codes(line), [""; 0], "{line}");
+    }
+    for line in [
+        "<err> app: send failed -116",
+        "<wrn> app: send failed (err -116)",
+        "<wrn> app: no response (-116)",
+        "<err> app: poll error: -116",
+        "<err> app: send failed, errno 116",
+        "<wrn> app: send failed, errno 116",
+        "<inf> app: send failed, errno 116",
+        "<err> app: send failed, err 2, errno 116",
+    ] {
+        assert_eq!(codes(line), ["ETIMEDOUT"], "{line}");
+    }
+}

@@ -16,6 +16,8 @@ const SHARED_LISTS_QUOTES: &[&str] = &["\"", "'"];
 const SHARED_LISTS_LEADER_TEXTS: &[&str] = &["leadership lost", "not leader", "server has lost leadership", "server is not the leader"];
 const SHARED_LISTS_GENERIC_TEXTS: &[&str] = &["error", "ok", "timeout", "abort", "proxy error", "tls handshake failed", "tls handshake failed."];
 const SHARED_LISTS_MBEDTLS_FAILURES: &[&str] = &["mbedtls_ssl_handshake returned -", "mbedtls_ssl_setup returned -", "_parse returned -"];
+const SHARED_LISTS_ZEPHYR_LEVELS: &[&str] = &["<err> ", "<wrn> ", "<inf> ", "<dbg> "];
+const SHARED_RULES_UNLESS_POSITIVE_IN_ZEPHYR: &[Rule] = &[(&[Between(1, i32::MAX), Mentions(SHARED_LISTS_ZEPHYR_LEVELS)], REJECT)];
 const SHARED_RULES_UNLESS_FLUSS_SCHEMA: &[Rule] = &[(&[Is(&["nodeexistsexception", "keepererrorcode = nodeexists"]), Earlier(&["Fail to register schema when creating table"])], REJECT)];
 const SHARED_RULES_SURE: &[Rule] = &[(&[], SURE)];
 const SHARED_RULES_ONLY_IF_NAMED: &[Rule] = &[(&[Named, Segment], SURE), (&[Named], LIKELY)];
@@ -61,6 +63,7 @@ const ERRNO_LISTS_LENGTH_ERROR_WORDS: &[&str] = &["len", "size", "larger", "exce
 const ERRNO_LISTS_NODE_CALLS: &[&str] = &["accept ", "bind ", "connect ", "getaddrinfo ", "listen ", "mkdir ", "open ", "read ", "recv ", "rename ", "rmdir ", "scandir ", "send ", "shutdown ", "spawn ", "stat ", "unlink ", "write "];
 const ERRNO_LISTS_UNAMBIGUOUS_TEXTS: &[&str] = &["no space left on device", "too many open files", "read-only file system", "exec format error", "connection reset by peer", "no route to host", "address already in use", "cannot assign requested address", "device or resource busy", "invalid cross-device link"];
 const ERRNO_RULES_ZEPHYR_LOG: &[Rule] = &[(&[Not(&Between(0, 0)), Mentions(&["<err> ", "<wrn> "])], LIKELY)];
+const ERRNO_RULES_NEWLIB_LOG: &[Rule] = &[(&[Hosted], LIKELY), (&[Mentions(SHARED_LISTS_ZEPHYR_LEVELS)], LIKELY), (&[Mentions(&["esp-tls", "esp_", "[e][", "mqtt_client", "transport_base", "lwip", "freertos", "iot_thread", "httpd_"])], LIKELY)];
 const ERRNO_RULES_MADE_UP_BY_LIBZOOKEEPER: &[Rule] = &[(&[Before(&["(Host is down): failed while receiving a server", "(Broken pipe): failed while receiving a server"])], REJECT), (&[Is(&["host is down", "broken pipe"]), Before(&["): failed while receiving a server"])], REJECT), (&[Near(&["zk retcode=-112, ", "zk retcode=-2, "])], REJECT), (&[Near(&["zk retcode=-15, "]), Not(&Between(104, 104))], REJECT)];
 const ERRNO_RULES_NUMBERED: &[Rule] = &[(&[Numbered, Segment, Not(&OneWord)], SURE), (&[Numbered, Segment, Prefixed], SURE)];
 const ERRNO_RULES_STRERROR: &[Rule] = &[(&[Is(&["protocol error", "i/o error"]), Before(&[": "])], REJECT), (&[MoreWords, Segment, AfterCall, Not(&Before(&[",", "."]))], LIKELY), (&[After(&[": "]), Before(&[": unknown"])], LIKELY), (&[After(&["to open stream: ", "during system call, "])], LIKELY), (&[After(&["caused \""]), Before(&["\""])], LIKELY), (&[After(&[":", ": "]), Before(&[" at /"])], LIKELY), (&[Is(ERRNO_LISTS_UNAMBIGUOUS_TEXTS), After(&[": "]), Before(&[" - ", " [", "|", ". "])], LIKELY), (&[MoreWords, Segment, Before(&[": ", " ("]), Not(&OneWord)], POSSIBLE), (&[MoreWords], REJECT), (&[Segment, AfterCall], LIKELY), (&[Segment, After(&[": "]), Near(&["/"]), Not(&OneWord)], LIKELY), (&[Segment, Is(ERRNO_LISTS_UNAMBIGUOUS_TEXTS), After(&[": "])], LIKELY), (&[Segment], POSSIBLE)];
@@ -197,9 +200,11 @@ Group { domains: &[Domain::EMBEDDED], inside: &[], layer: Layer::System, derived
 Group { domains: &[Domain::ERRNO, Domain::GAI], inside: &[], layer: Layer::Kernel, derived: derived::strerror_translations,
  words: &["errno", "os error", "gaierror", "getaddrinfo", "strerror"], hosts: &[], prefixes: &["java.net."],
  codes: &[
-  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[&[(&[Hosted], LIKELY)], &[(&[Mentions(&["esp-tls", "esp_", "[e][", "<err> ", "mqtt_client", "transport_base", "lwip", "freertos", "iot_thread", "httpd_"])], LIKELY)]], prints: &["errno={number}", "socket status={number}", "error in send={number}", "error in recv={number}"] },
-  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[ERRNO_RULES_ZEPHYR_LOG], prints: SHARED_LISTS_CODE_KEYS },
-  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[ERRNO_RULES_ZEPHYR_LOG], prints: &["(-{number}", "failed={number}", "connect={number}"] },
+  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[ERRNO_RULES_NEWLIB_LOG], prints: &["errno={number}"] },
+  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[SHARED_RULES_UNLESS_POSITIVE_IN_ZEPHYR, ERRNO_RULES_NEWLIB_LOG], prints: &["socket status={number}", "error in send={number}", "error in recv={number}"] },
+  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[SHARED_RULES_UNLESS_POSITIVE_IN_ZEPHYR, ERRNO_RULES_ZEPHYR_LOG], prints: SHARED_LISTS_CODE_KEYS },
+  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[SHARED_RULES_UNLESS_POSITIVE_IN_ZEPHYR, ERRNO_RULES_ZEPHYR_LOG], prints: &["failed={number}", "connect={number}"] },
+  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[ERRNO_RULES_ZEPHYR_LOG], prints: &["(-{number}"] },
   CodeForm { domain: Domain::ERRNO, context: 0, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["mount error({number}"] },
   CodeForm { domain: Domain::ERRNO, context: 0, code: readers::listed, rules: &[SHARED_RULES_LIKELY], prints: &["incoming error {number}"] },
   CodeForm { domain: Domain::GAI, context: 0, code: readers::listed, rules: &[&[(&[Between(i32::MIN, -1)], LIKELY)]], prints: &["connectionerror: error {number}"] },
@@ -275,7 +280,7 @@ Group { domains: &[Domain::ESP], inside: &[], layer: Layer::System, derived: der
   CodeForm { domain: Domain::ESP, context: 0, code: readers::listed, rules: &[&[(&[Between(4353, 65535)], SURE)], &[(&[Between(257, 259), Earlier(&["(): "])], SURE)]], prints: &["esp_wifi_init {number}", "esp_wifi_start {number}", "esp_wifi_set_mode {number}", "esp_wifi_connect {number}", "connect failed! {number}"] },
   CodeForm { domain: Domain::ERRNO, context: 1, code: readers::newlib_errno, rules: &[SHARED_RULES_SURE], prints: &["lwip_connect_r={number}", "socket unable to connect: errno {number}", "connnect to host (errno {number}"] },
   CodeForm { domain: Domain::ERRNO, context: 1, code: readers::newlib_errno, rules: &[&[(&[Mentions(&["<err>", "<wrn>", "<inf>", "<error>"]), Between(-200, -1)], LIKELY)]], prints: &["mqtt_connect={number}", "failed to connect={number}", "cannot connect {*}({number}"] },
-  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[SHARED_RULES_LIKELY], prints: &["poll error={number}", "netread: error {number}", "endpacket(): could not send data={number}", "connect(): socket={number}"] },
+  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[SHARED_RULES_UNLESS_POSITIVE_IN_ZEPHYR, SHARED_RULES_LIKELY], prints: &["poll error={number}", "netread: error {number}", "endpacket(): could not send data={number}", "connect(): socket={number}"] },
   CodeForm { domain: Domain::GAI, context: 0, code: readers::listed, rules: &[&[(&[Mentions(&["<err>"]), Near(&["getaddrinfo"]), Between(-101, -1)], SURE)]], prints: &["failed, err={number}", "failed, error={number}", "failed: {number}"] },
   CodeForm { domain: Domain::ERRNO, context: 0, code: readers::newlib_errno, rules: &[&[(&[Mentions(&["<err> "]), Near(&["fail", "cannot", "unable", "could not"]), Between(2, 140)], LIKELY)]], prints: &[": -{number}"] },
   CodeForm { domain: Domain::ERRNO, context: 0, code: readers::micropython_errno, rules: &[SHARED_RULES_LIKELY], prints: &["oserror={number}"] },
