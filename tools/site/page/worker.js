@@ -50,7 +50,7 @@ onmessage = ({ data }) => {
   else if (data.files) scan(data.files, data.now);
   else if (data.page) postMessage({ type: "page", html: text(wasm.page()) });
   else {
-    write(data.matches || data.line);
+    write(data.matches ? `${data.line}\n${data.matches}` : data.line);
     postMessage({ type: "answer", id: data.id, html: text(data.matches ? wasm.explain_matches() : wasm.explain()) });
   }
 };

@@ -35,13 +35,21 @@ pub fn explain(text: &str) -> String {
     .into_string()
 }
 
-/// Explains the first of the codes that match a name or number, which are given one per line.
+/// Explains the first of the codes that match a name or number. The first line is that name or
+/// number, and each further line is a code.
 #[must_use]
 pub fn explain_matches(lines: &str) -> String {
-    let codes: Vec<Status> = lines.lines().filter_map(|line| line.parse().ok()).collect();
+    let (input, matches) = lines.split_once('\n').unwrap_or((lines, ""));
+    let codes: Vec<Status> = matches
+        .lines()
+        .filter_map(|line| line.parse().ok())
+        .collect();
     match codes.first() {
-        Some(code) => explain_code(*code, ambiguity_warning(&codes).as_deref()),
-        None => explain(lines),
+        Some(code) => explain_code(
+            *code,
+            ambiguity_warning(&codes, input.parse().ok()).as_deref(),
+        ),
+        None => explain(input),
     }
 }
 

@@ -74,6 +74,9 @@ mod tests {
     /// The codes are spelled as `page/start.js` spells them.
     #[test]
     fn the_search_warns_if_the_matching_domains_disagree_about_the_write() {
+        use derrno::Status;
+        use derrno::codes::errno::Platform;
+
         let mut matches: HashMap<String, Vec<_>> = HashMap::new();
         for (row, _) in super::tables().flat_map(super::codes) {
             let number = crate::code::number(row.status());
@@ -98,11 +101,17 @@ mod tests {
         let outcome = |row: &derrno::Row| (row.verdict().effect(), row.verdict().doubt());
         for (key, found) in matches {
             let (rows, codes): (Vec<_>, Vec<_>) = found.into_iter().unzip();
-            let disagrees = rows.iter().any(|row| {
+            let negated = |platform: &Platform| {
+                Status::from_code(platform.code(key.strip_prefix('-')?.parse().ok()?)?).row()
+            };
+            let linux = negated(&Platform::LINUX);
+            let newlib = negated(&Platform::NEWLIB)
+                .filter(|row| row.verdict().in_doubt() && !rows[0].verdict().in_doubt());
+            let disagrees = rows.iter().chain(&linux).chain(&newlib).any(|row| {
                 row.table().domain() != rows[0].table().domain()
                     && outcome(row) != outcome(&rows[0])
             });
-            let html = crate::browser::explain_matches(&codes.join("\n"));
+            let html = crate::browser::explain_matches(&format!("{key}\n{}", codes.join("\n")));
             assert_eq!(html.contains("\"write guess\""), disagrees, "{key}: {html}");
         }
     }

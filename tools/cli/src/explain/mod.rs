@@ -265,7 +265,7 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
             .collect();
         return Ok(match query.domain {
             Some(_) => all,
-            None => with_warning(all),
+            None => with_warning(all, query.bare_number()),
         });
     }
     let wrong_name = || {
@@ -320,11 +320,11 @@ fn by_last_part(text: &str) -> Option<Vec<Candidate>> {
         warning: None,
     };
     let guesses = candidates(last).ok()?.into_iter().map(guess);
-    Some(with_warning(guesses.collect()))
+    Some(with_warning(guesses.collect(), None))
 }
 
 /// Adds a warning to the first meaning of a name or number if other domains disagree with it.
-fn with_warning(mut all: Vec<Candidate>) -> Vec<Candidate> {
+fn with_warning(mut all: Vec<Candidate>, number: Option<i32>) -> Vec<Candidate> {
     let code = |one: &Candidate| match one.meaning {
         Meaning::Status(code) => Some(code),
         Meaning::Notice(_) => None,
@@ -332,7 +332,7 @@ fn with_warning(mut all: Vec<Candidate>) -> Vec<Candidate> {
     // A name that was recognized as a message is explained like any other log line.
     if all[0].finding.is_none() && code(&all[0]).is_some() {
         let codes: Vec<_> = all.iter().filter_map(code).collect();
-        all[0].warning = ambiguity_warning(&codes);
+        all[0].warning = ambiguity_warning(&codes, number);
     }
     all
 }

@@ -68,6 +68,11 @@ impl<'a> Query<'a> {
         }
     }
 
+    /// Returns the code as a number, unless a context or a name narrows its meaning.
+    pub(super) fn bare_number(&self) -> Option<i32> {
+        number(&self.code).filter(|_| self.context.is_none() && self.name.is_empty())
+    }
+
     /// Parses the code as a number in `domain`. A domain whose codes are names or SQLSTATEs matches
     /// only if the query names that domain.
     fn number(&self, domain: Domain) -> Option<i32> {

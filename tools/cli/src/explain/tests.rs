@@ -225,3 +225,23 @@ fn every_format_warns_about_a_shared_name_or_number() {
         assert_eq!(best["confidence"], "possible", "{input}");
     }
 }
+
+#[test]
+fn a_bare_negative_number_may_be_a_negated_errno() {
+    for input in ["-104", "0xffffff98", "-104+sent_once"] {
+        let (_, write) = first(input);
+        assert!(write.contains("`errno:104"), "{input}: {write}");
+    }
+    let (_, write) = first("-118");
+    assert!(write.contains("EHOSTUNREACH"), "newlib's number: {write}");
+    for input in [
+        "gai:-104",
+        "EAI_INTR",
+        "-104 EAI_INTR",
+        "-104+not_sent",
+        "-4@7",
+    ] {
+        let (_, write) = first(input);
+        assert!(!write.contains("errno"), "{input}: {write}");
+    }
+}
