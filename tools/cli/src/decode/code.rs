@@ -78,36 +78,60 @@ impl CodeInfo {
     }
 
     /// Removes the code's fields from the front of `args`, and returns them.
-    pub(super) fn take_fields(&self, args: &mut &[i64], elf: Option<&Elf>) -> Vec<Named> {
+    pub(super) fn take_fields(&self, args: &mut Arguments<'_>, elf: Option<&Elf>) -> Vec<Named> {
         let mut values = Vec::new();
         for field in &self.fields {
             let wide = |low: i64, high: i64| high << 32 | i64::from(low as u32);
-            let (value, rest) = match (field.ty, *args) {
-                (FieldType::Word, [word, rest @ ..]) => (Value::Number((*word).into()), rest),
-                (FieldType::I64, [low, high, rest @ ..]) => {
-                    (Value::Number(wide(*low, *high).into()), rest)
+            let len = if field.ty == FieldType::Word { 1 } else { 2 };
+            if field.ty == FieldType::Code {
+                // Even a cause that was cut off after its first word can be seen to have varied.
+                args.causes |= 0b11 << args.taken;
+            }
+            let value = match (field.ty, args.take(len)) {
+                (FieldType::Word, Some(&[word])) => Value::Number(word.into()),
+                (FieldType::I64, Some(&[low, high])) => Value::Number(wide(low, high).into()),
+                (FieldType::U64, Some(&[low, high])) => {
+                    Value::Number(wide(low, high).cast_unsigned().into())
                 }
-                (FieldType::U64, [low, high, rest @ ..]) => (
-                    Value::Number(wide(*low, *high).cast_unsigned().into()),
-                    rest,
-                ),
-                (FieldType::Code, [place, native, rest @ ..]) => {
-                    let code = CodeInfo::new(wrapped_status(*place as u32, *native as u32), elf);
-                    let mut rest = rest;
-                    let fields = code.take_fields(&mut rest, elf);
-                    (Value::Error(Box::new(code), fields), rest)
+                (FieldType::Code, Some(&[place, native])) => {
+                    let code = CodeInfo::new(wrapped_status(place as u32, native as u32), elf);
+                    let fields = code.take_fields(args, elf);
+                    Value::Error(Box::new(code), fields)
                 }
                 _ => break,
             };
             // The arguments after an unknown error may be fields of that error.
             let is_last = matches!(&value, Value::Error(code, _) if code.lacks_table);
-            *args = rest;
             values.push((field.name, value));
             if is_last {
                 break;
             }
         }
         values
+    }
+}
+
+/// The arguments of a record, which its fields consume in order.
+pub(super) struct Arguments<'a> {
+    pub(super) rest: &'a [i64],
+    taken: usize,
+    /// A mask of the arguments that hold the status of a wrapped error.
+    pub(super) causes: u8,
+}
+
+impl<'a> Arguments<'a> {
+    pub(super) fn new(all: &'a [i64]) -> Arguments<'a> {
+        Arguments {
+            rest: all,
+            taken: 0,
+            causes: 0,
+        }
+    }
+
+    fn take(&mut self, len: usize) -> Option<&'a [i64]> {
+        let (words, rest) = self.rest.split_at_checked(len)?;
+        (self.rest, self.taken) = (rest, self.taken + len);
+        Some(words)
     }
 }
 

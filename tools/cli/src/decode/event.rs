@@ -5,7 +5,7 @@ use std::rc::Rc;
 use derrno::Severity;
 use derrno::codes::boot;
 
-use super::code::{CodeInfo, Codes, Named};
+use super::code::{Arguments, CodeInfo, Codes, Named};
 use super::cpu::{describe_fault, may_be_deliberate};
 use super::elf::Frame;
 use super::history::Entry;
@@ -24,6 +24,8 @@ pub(super) struct Event {
     pub(super) fields: Vec<Named>,
     /// The arguments that have no known meaning.
     pub(super) unnamed: Vec<i64>,
+    /// A mask of the arguments that hold the status of a wrapped error.
+    pub(super) causes: u8,
     pub(super) fault: Option<String>,
     pub(super) site: Option<Frame>,
     /// The callers, innermost first.
@@ -58,6 +60,7 @@ impl Event {
             code,
             fields: Vec::new(),
             unnamed: Vec::new(),
+            causes: 0,
             fault: None,
             site: frames.next(),
             backtrace: frames.filter(|_| is_fatal).collect(),
@@ -93,9 +96,9 @@ impl Event {
             }
             _ => {
                 let values: Vec<_> = record.args.values().collect();
-                let mut rest = &values[..];
-                event.fields = event.code.take_fields(&mut rest, elf);
-                event.unnamed = rest.to_vec();
+                let mut args = Arguments::new(&values);
+                event.fields = event.code.take_fields(&mut args, elf);
+                (event.unnamed, event.causes) = (args.rest.to_vec(), args.causes);
                 is_crash = false;
             }
         }

@@ -151,8 +151,11 @@ impl<W: Write> Printer<W> {
                 write!(out, " in boot {}", record.last_boot)?;
             }
         }
-        if record.varied != 0 {
-            write!(out, " (values varied)")?;
+        match (record.varied & event.causes, record.varied & !event.causes) {
+            (0, 0) => {}
+            (0, _) => write!(out, " (values varied)")?,
+            (_, 0) => write!(out, " (causes varied)")?,
+            _ => write!(out, " (causes and values varied)")?,
         }
         if let Some(site) = &event.site {
             if let Some(function) = &site.function

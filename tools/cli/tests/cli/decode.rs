@@ -236,6 +236,42 @@ fn the_fields_of_an_enum_are_printed_by_name() {
 }
 
 #[test]
+fn a_merged_record_says_whether_its_causes_varied() {
+    let path = directory("decode-causes").join("pump.csv");
+    let csv = "domain,domain_number,native,name,kind,message,fields\n\
+               pump,0x81,1,HOT,io,it failed,celsius\n\
+               ,,2,SENSOR,io,it failed,source:code\n\
+               ,,3,MOTOR,io,it failed,motor source:code\n\
+               ,,4,LATE,io,it failed,time:u64 source:code\n";
+    std::fs::write(&path, csv).expect("a scratch file");
+    let table = format!("--table={}", path.display());
+    let errno = u32::from(Domain::ERRNO.number());
+    // Each case ends with the mask of the arguments that identify a cause.
+    for (native, args, causes) in [
+        (1, [90, 0, 0, 0], 0),
+        (2, [0x81, 1, 90, 0], 0b0011),
+        (2, [0x81, 2, errno, 5], 0b1111),
+        (2, [0x82, 2, errno, 5], 0b0011), // the cause's fields are unknown
+        (3, [7, errno, 5, 0], 0b0110),
+        (3, [7, 0x81, 2, errno], 0b1110), // only half of the inner cause fits
+        (4, [7, 0, errno, 5], 0b1100),
+    ] {
+        let record = |varied| Record {
+            count: 2,
+            varied,
+            ..Record::new(Status::new(Domain::new(0x81), native), 0, args)
+        };
+        let (lines, _) = lines(&[&table], &Vec::from_iter((0..16).map(record)));
+        assert_eq!(lines.len(), 16);
+        for (varied, line) in lines.iter().enumerate() {
+            let (_, note) = line.split_once(" until ").expect("a merged record");
+            assert_eq!(note.contains("causes"), varied & causes != 0, "{line}");
+            assert_eq!(note.contains("values"), varied & !causes != 0, "{line}");
+        }
+    }
+}
+
+#[test]
 fn devices_are_grouped_by_version_and_call_site() {
     let directory = directory("decode-group");
     let reset = Record::new(Status::from_code(boot::RESET_PIN), 0, []);
