@@ -26,7 +26,7 @@ text = path.read_text()
 for wrong, reported in [
     (
         text.replace("pump,0x81", "pomp,0x81"),
-        ":2: the number or the name is taken by the domain `pump`",
+        ":2: cannot load `pomp` (0x81): the number or the name is taken by the domain `pump`",
     ),
     (text.replace("timeout", "tiemout"), ":3: unknown kind `tiemout`"),
 ]:

@@ -111,7 +111,15 @@ fn register(file: &str, definitions: Vec<Definition>) -> Result<Vec<&'static Tab
                     .map(|row| row.line)
                     .min()
                     .unwrap_or(0);
-                return Err(invalid(file, first_line, error.to_string()));
+                let message = match error {
+                    // The error names only the other table, and an ELF file has no line numbers.
+                    RegisterError::Taken(_) => format!(
+                        "cannot load `{}` ({:#x}): {error}",
+                        definition.name, definition.number
+                    ),
+                    _ => error.to_string(),
+                };
+                return Err(invalid(file, first_line, message));
             }
         }
     }

@@ -183,16 +183,15 @@ impl Elf {
             warn("the debug information is corrupt or compressed");
         }
         let mut tables: Vec<(_, Definition)> = Vec::new();
-        for domain in &domains {
+        for (i, domain) in domains.iter().enumerate() {
+            if let Some(warning) = domains[..i].iter().find_map(|other| clash(other, domain)) {
+                warn(&warning);
+            }
+            // A record has only the number, so tables that share just a name are still usable.
             if domains
                 .iter()
-                .any(|other| other.number == domain.number && !is_same(other, domain))
+                .all(|other| other.number != domain.number || is_same(other, domain))
             {
-                warn(&format!(
-                    "several enums use domain {:#x}; give each its own",
-                    domain.number
-                ));
-            } else {
                 tables.push((custom::table(domain), domain.clone()));
             }
         }
@@ -312,6 +311,23 @@ fn shorten<'a>(file: &'a str, directory: &Path) -> &'a str {
 }
 
 /// Whether two declarations give their codes the same names.
+/// Returns a warning if two different tables have the same number or name.
+fn clash(a: &Definition, b: &Definition) -> Option<String> {
+    let shared = match a.number == b.number {
+        true if !is_same(a, b) => "number",
+        false if a.name == b.name => "name",
+        _ => return None,
+    };
+    // The file does not name the enums, and a copied attribute repeats both name and number.
+    let [a, b] = [a, b].map(|it| {
+        let first = it.rows.first().map_or("", |row| row.name);
+        format!("`{}` ({:#x}, starting with {first})", it.name, it.number)
+    });
+    Some(printable(&format!(
+        "the domains {a} and {b} have the same {shared}; give each its own"
+    )))
+}
+
 fn is_same(a: &Definition, b: &Definition) -> bool {
     let names = |row: &derrno_codes::RowDecl| (row.native, row.name, row.details.fields);
     a.name == b.name && a.rows.iter().map(names).eq(b.rows.iter().map(names))

@@ -133,7 +133,7 @@ fn an_invalid_table_fails_every_subcommand_with_its_line_number() {
     );
     let said = fails(&["--table", &one, "--table", &two, "list"], 2);
     assert!(
-        said.contains("two.csv:2: the number or the name is taken by the domain `pump`"),
+        said.contains("two.csv:2: cannot load `pump` (0x81): the number or the name is taken by the domain `pump`"),
         "{said}"
     );
     assert!(prints(&["--table", &one, "--table", &one, "list", "pump"]).contains("pump:1 DRY_RUN"));

@@ -149,6 +149,50 @@ fn errors(programs: &[&Program], records: &[Record]) -> Vec<String> {
 }
 
 #[test]
+fn the_warning_for_a_shared_number_or_name_identifies_both_tables() {
+    let pump = "`pump` (0x81, starting with Dry)";
+    for (row, clash) in [
+        (
+            "radio,0x81,1,Weak",
+            Some(("`radio` (0x81, starting with Weak)", "number")),
+        ),
+        (
+            "pump,0x81,1,Weak",
+            Some(("`pump` (0x81, starting with Weak)", "number")),
+        ),
+        (
+            "pump,0x82,1,Weak",
+            Some(("`pump` (0x82, starting with Weak)", "name")),
+        ),
+        ("radio,0x82,1,Weak", None),
+        ("pump,0x81,1,Dry", None),
+    ] {
+        let assembly = format!(
+            r#".pushsection .derrno
+            .asciz "domain,domain_number,native,name,kind,message\n{row},io,it failed"
+            .popsection"#
+        );
+        let program = Program::compile("-g", 7, "Dry", &format!("__asm__({assembly:?});"));
+        let (_directory, paths) = install(&[&program]);
+        let mut images = Images::open(&paths, false).ok().unwrap();
+        let elf = images.select(Some(program.image())).unwrap();
+        let expected = clash.map(|(other, what)| {
+            let path = paths[0].display();
+            format!(
+                "{path}: the domains {pump} and {other} have the same {what}; give each its own"
+            )
+        });
+        assert_eq!(Vec::from_iter(images.warnings), expected.as_slice());
+        let is_ambiguous = matches!(clash, Some((_, "number")));
+        assert_eq!(
+            elf.table(Domain::new(0x81)).is_none(),
+            is_ambiguous,
+            "{row}"
+        );
+    }
+}
+
+#[test]
 fn each_record_is_decoded_with_its_own_file_or_with_none() {
     let log = numbered(&[OLD.image(), NEW.image(), OLD.image(), 99, 0, 0].map(error));
     let ((directory, files), none) = (install(&[&OLD, &NEW]), &*unresolved());
