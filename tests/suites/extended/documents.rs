@@ -1,4 +1,4 @@
-//! Runs the example programs in derrno.h, docs/C-REFERENCE.md and docs/RETRY.md, and `make demo`.
+//! Runs the example programs in derrno.h and in the guides, and `make demo`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -106,6 +106,23 @@ fn c_guide_programs_print_the_documented_output() {
         count + named.len(),
         "a program in docs/C-REFERENCE.md is not run by any test"
     );
+}
+
+#[test]
+fn the_tool_guides_example_of_a_logged_cause_compiles() {
+    let out = scratch("tool-guide-cause");
+    let page = read("docs/TOOL.md");
+    let call = page.split('`').find(|span| span.starts_with("DERRNO_LOG("));
+    let source = format!(
+        "#include <derrno/log.h>\n\
+         int main(void) {{ struct derrno_status code = {{0}}, cause = {{0}}; {}; }}\n",
+        call.expect("the page has the example")
+    );
+    write(&out, &[("cause.c", &source)]);
+    run(Command::new("gcc")
+        .args(WARNINGS)
+        .args(["-fsyntax-only", "-I"])
+        .args([root("include"), out.join("cause.c")]));
 }
 
 /// A live test follows the tutorial with the two files.
