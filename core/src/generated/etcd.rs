@@ -56,7 +56,7 @@ pub const ERR_PEER_URL_EXIST: Code = Code::new(DOMAIN, 15);
 /// `ErrMemberNotEnoughStarted`: the change would leave too few running members; start the other members first, or remove a failed member.
 pub const ERR_MEMBER_NOT_ENOUGH_STARTED: Code = Code::new(DOMAIN, 16);
 /// `ErrMemberBadURLs`: a member URL is malformed; use the form `http://10.0.0.1:2380`.
-pub const ERR_MEMBER_BAD_UR_LS: Code = Code::new(DOMAIN, 17);
+pub const ERR_MEMBER_BAD_URLS: Code = Code::new(DOMAIN, 17);
 /// `ErrMemberNotFound`: the member does not exist, or an earlier attempt removed it; check `etcdctl member list`.
 pub const ERR_MEMBER_NOT_FOUND: Code = Code::new(DOMAIN, 18);
 /// `ErrMemberNotLearner`: the member is already a voter, possibly because of this request; check `etcdctl member list`.

@@ -610,3 +610,14 @@ fn nats_err_number_agrees_with_the_decoder() {
         table.rows().len()
     );
 }
+
+#[test]
+fn a_constant_does_not_split_a_word() {
+    for (name, expected) in [
+        ("ErrMemberBadURLs", "ERR_MEMBER_BAD_URLS"),
+        ("ErrPeerURLExist", "ERR_PEER_URL_EXIST"),
+        ("LinkIsABucketError", "LINK_IS_A_BUCKET_ERROR"),
+    ] {
+        assert_eq!(derrno_codes::codegen::tables::constant("", name), expected);
+    }
+}

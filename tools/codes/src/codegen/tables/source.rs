@@ -474,8 +474,9 @@ pub fn constant(domain: &str, name: &str) -> String {
             .unwrap_or(name),
         _ => name,
     };
-    // These product names are single words.
+    // These are single words. No rule can tell the plural in `URLs` from the two words in `IDIs`.
     let camel = camel
+        .replace("URLs", "Urls")
         .replace("TiDB", "Tidb")
         .replace("TiKV", "Tikv")
         .replace("TiFlash", "Tiflash");
