@@ -119,7 +119,7 @@ pub const RANGE_NOT_SATISFIABLE: Code = Code::new(DOMAIN, 416);
 /// `Expectation Failed`: the server cannot satisfy the `Expect` header; retry without the header.
 pub const EXPECTATION_FAILED: Code = Code::new(DOMAIN, 417);
 /// `I'm a teapot`: this is a joke status, or a filter identified the client as a bot; contact the server's operator.
-pub const I_M_A_TEAPOT: Code = Code::new(DOMAIN, 418);
+pub const IM_A_TEAPOT: Code = Code::new(DOMAIN, 418);
 /// `Misdirected Request`: the connection goes to a server that does not serve this host name; retry on a separate connection.
 pub const MISDIRECTED_REQUEST: Code = Code::new(DOMAIN, 421);
 /// `Unprocessable Content`: the body is well-formed but its content is invalid; fix the field named in the response.

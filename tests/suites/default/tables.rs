@@ -614,6 +614,7 @@ fn nats_err_number_agrees_with_the_decoder() {
 #[test]
 fn a_constant_does_not_split_a_word() {
     for (name, expected) in [
+        ("I'm a teapot", "IM_A_TEAPOT"),
         ("ErrMemberBadURLs", "ERR_MEMBER_BAD_URLS"),
         ("ErrPeerURLExist", "ERR_PEER_URL_EXIST"),
         ("LinkIsABucketError", "LINK_IS_A_BUCKET_ERROR"),

@@ -476,6 +476,7 @@ pub fn constant(domain: &str, name: &str) -> String {
     };
     // These are single words. No rule can tell the plural in `URLs` from the two words in `IDIs`.
     let camel = camel
+        .replace("I'm", "Im")
         .replace("URLs", "Urls")
         .replace("TiDB", "Tidb")
         .replace("TiKV", "Tikv")
