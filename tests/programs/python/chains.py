@@ -6,6 +6,7 @@ import itertools
 import os
 import queue
 import socket
+import sys
 import unittest
 from unittest import mock
 
@@ -264,6 +265,54 @@ class Retries(unittest.TestCase):
             connection._status = connection.CONNECTED
             connection.request = mock.AsyncMock(side_effect=[shared, "done"])
             self.assertEqual(asyncio.run(derrno.Nats(connection).request("a", b"", 1)), "done")
+
+
+async def in_thread(call):
+    """Like Django's `sync_to_async`, which handles the caller's exception again in the thread."""
+    await asyncio.sleep(0)  # yields, as an earlier step of the attempt would
+    handled, future = sys.exc_info()[1], asyncio.Future()
+
+    def work():
+        try:
+            future.set_result(while_handling(handled, call))
+        except Exception as error:
+            future.set_exception(error)
+
+    # A real thread could finish before the `await`, and the future would then not throw.
+    asyncio.get_running_loop().call_soon(work)
+    return await future
+
+
+class AsyncCaller(unittest.TestCase):
+    """The loop runs in a coroutine whose caller is handling an unrelated exception."""
+
+    async def decorated(self, send):
+        return await single_write()(in_thread)(send)
+
+    async def iterated(self, send):
+        async for attempt in single_write():
+            with attempt:
+                return await in_thread(send)
+
+    async def view(self, form, send):
+        try:
+            raise ValueError
+        except ValueError:
+            return await form(send)
+
+    def test_its_exception_costs_no_retry(self):
+        for form, failures in itertools.product((self.decorated, self.iterated), (1, 3)):
+            with self.subTest(form=form.__name__, failures=failures):
+                send = mock.Mock(side_effect=[Busy] * failures + ["done"])
+                self.assertEqual(asyncio.run(self.view(form, send)), "done")
+
+    def test_an_exception_of_the_attempt_keeps_its_doubt(self):
+        def send():
+            while_handling(ConnectionLoss(), busy)
+
+        for form in self.decorated, self.iterated:
+            busy = busy_once()
+            self.assertRaises(InDoubt, asyncio.run, self.view(form, send))
 
 
 unittest.main(verbosity=0)
