@@ -36,9 +36,18 @@
 #include <stdexcept>
 #include <string>
 #include <system_error>
+#include <utility>
 
 #ifdef DERRNO_BOOST
 #include <boost/system/error_code.hpp>
+#endif
+
+// Categories, and with libc++ also exception types, are compared by address, so shared libraries
+// must share them even with -fvisibility=hidden. Different vendored copies have different names.
+#if defined __GNUC__ && !defined _WIN32 && !defined __CYGWIN__
+#define DERRNO_VISIBLE_ __attribute__((visibility("default")))
+#else
+#define DERRNO_VISIBLE_
 #endif
 
 namespace derrno {
@@ -170,14 +179,22 @@ namespace detail {
 
 // `Category` is either std::error_category or boost::system::error_category.
 template <class Category>
-class kind_category final : public Category {
+class DERRNO_VISIBLE_ kind_category final : public Category {
 public:
     const char *name() const noexcept override { return "derrno.kind"; }
     std::string message(int value) const override {
         if (value < 0 || value > UINT8_MAX) return "unknown";
         return ::derrno_kind_name(static_cast<std::uint8_t>(value));
     }
+    // The pointer leads to the shared library that owns the instance. If another library
+    // constructed it, dlclose() on that one would destroy it, which crashes with libc++.
     static const Category &get() noexcept {
+        static const Category &(*volatile in_owner)() = construct;
+        return in_owner();
+    }
+
+private:
+    static const Category &construct() noexcept {
         static const kind_category instance;
         return instance;
     }
@@ -186,8 +203,11 @@ public:
 // The category for one combination of domain, context and facts. An error_code only has room for
 // the native number, and dropping the rest could turn a failure into a success, so it is stored
 // here. Categories are compared by address, so each is created once and never freed.
-template <class Category, class Condition>
-class domain_category final : public Category {
+template <class Category>
+class DERRNO_VISIBLE_ domain_category final : public Category {
+    // As a template argument, Boost's hidden error_condition would hide this class too.
+    using Condition = decltype(std::declval<const Category &>().default_error_condition(0));
+
 public:
     const char *name() const noexcept override {
         const char *text = ::derrno_domain_name(key_.table_domain);
@@ -199,7 +219,7 @@ public:
     }
 
     static const Category &get(::derrno_status key) {
-        const domain_category *first = head().load();
+        const domain_category *first = shared().head.load();
         for (;;) {
             for (const domain_category *it = first; it != nullptr; it = it->next_) {
                 if (it->key_.table_domain == key.table_domain && it->key_.facts == key.facts &&
@@ -207,15 +227,15 @@ public:
                     return *it;
                 }
             }
-            const domain_category *created = new domain_category(key, first);
-            if (head().compare_exchange_strong(first, created)) return *created;
+            const domain_category *created = shared().create(key, first);
+            if (shared().head.compare_exchange_strong(first, created)) return *created;
             delete created; // another thread added a category, possibly this one
         }
     }
 
     // Converts a category and a value to a status. Another library's category maps to domain 0.
     static ::derrno_status find(const Category &category, int value) noexcept {
-        for (const domain_category *it = head().load(); it != nullptr; it = it->next_) {
+        for (const domain_category *it = shared().head.load(); it != nullptr; it = it->next_) {
             if (it == &category) return it->code(value);
         }
         return ::derrno_from_native(0, value);
@@ -227,16 +247,26 @@ private:
     ::derrno_status code(int value) const noexcept {
         return {key_.table_domain, key_.context, key_.facts, value};
     }
-    static std::atomic<const domain_category *> &head() noexcept {
-        static std::atomic<const domain_category *> first{nullptr};
-        return first;
+    static const domain_category *create(::derrno_status key, const domain_category *next) {
+        return new domain_category(key, next);
+    }
+
+    // The shared library that owns the list also creates its categories, so that dlclose() on
+    // another library cannot unmap their vtable.
+    struct list {
+        std::atomic<const domain_category *> head;
+        const domain_category *(*create)(::derrno_status, const domain_category *);
+    };
+    static list &shared() noexcept {
+        static list instance{{nullptr}, create};
+        return instance;
     }
 
     const domain_category *next_;
     ::derrno_status key_; // its native number is not used
 };
 
-using std_category = domain_category<std::error_category, std::error_condition>;
+using std_category = domain_category<std::error_category>;
 
 // Converts a value of the generic category, which is an errno value.
 inline ::derrno_status from_generic(int value) noexcept {
@@ -289,7 +319,7 @@ inline std::error_condition make_error_condition(kind value) noexcept {
 
 // An exception that carries a status. what() has the output of derrno_format(), the message, and
 // the reasons for doubt if they are known.
-class error : public std::system_error {
+class DERRNO_VISIBLE_ error : public std::system_error {
 public:
     explicit error(::derrno_status failure)
         : std::system_error(make_error_code(failure)), text_(describe(failure)) {}
@@ -313,8 +343,7 @@ private:
 
 #ifdef DERRNO_BOOST
 namespace detail {
-using boost_category =
-    domain_category<::boost::system::error_category, ::boost::system::error_condition>;
+using boost_category = domain_category<::boost::system::error_category>;
 }
 namespace boost {
 inline ::boost::system::error_code make_error_code(::derrno_status status) {

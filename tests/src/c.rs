@@ -219,6 +219,36 @@ pub fn check_cpp(out: &Path, compiler: &str, flags: &[&str]) {
     );
 }
 
+/// Builds a program and a shared library with hidden visibility, each with its own arguments for
+/// derrno. The program first links the library, and then loads and unloads it at run time.
+pub fn check_shared_library(out: &Path, host: &[String], library: &[String]) {
+    let copies = if host == library { "same" } else { "different" };
+    for compiler in ["g++", "clang++"] {
+        let build = |source: &str, flags: &str, provider: &[String]| {
+            run(Command::new(compiler)
+                .current_dir(out)
+                .args(WARNINGS)
+                .args([
+                    "-std=c++11",
+                    "-O2",
+                    "-fvisibility=hidden",
+                    "-fvisibility-inlines-hidden",
+                ])
+                .arg(root("tests/programs/c").join(source))
+                .args(provider)
+                .args(flags.split(' ')));
+        };
+        build("shared_library.cpp", "-shared -fPIC -o a.so", library);
+        std::fs::copy(out.join("a.so"), out.join("b.so")).expect("a copy");
+        for flags in ["-Wl,--no-as-needed ./a.so -ldl", "-rdynamic -ldl"] {
+            build("shared_host.cpp", flags, host);
+            run(Command::new(out.join("a.out"))
+                .current_dir(out)
+                .args([copies, "./a.so", "./b.so"]));
+        }
+    }
+}
+
 /// Compiles tests/programs/c/inline.c, which calls every domain's inline lookup.
 pub fn inline_lookups(
     out: &Path,

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use derrno_tests::c::{SANITIZE, check_cpp, write};
+use derrno_tests::c::{SANITIZE, archive, check_cpp, check_shared_library, linked, vendor, write};
 use derrno_tests::headers::includes;
 use derrno_tests::workspace::{root, run, scratch};
 
@@ -11,6 +11,30 @@ fn the_error_categories_agree_with_the_library() {
     let out = scratch("cpp");
     check_cpp(&out, "g++", &[&["-std=c++11"], SANITIZE].concat());
     check_cpp(&out, "clang++", &["-std=c++11", "-fno-rtti"]);
+}
+
+#[test]
+fn an_error_from_a_shared_library_keeps_its_status() {
+    let provider = linked(&archive()[0]);
+    check_shared_library(&scratch("cpp-shared"), &provider, &provider);
+}
+
+#[test]
+fn only_identical_vendored_copies_share_their_categories() {
+    let out = scratch("cpp-shared-copies");
+    let [first, second] = ["lwip", "grpc"].map(|system| {
+        let copy = vendor(
+            &out.join(system),
+            &format!("dqlite {system} --cpp --messages"),
+        );
+        run(Command::new("gcc")
+            .current_dir(&copy)
+            .args(["-c", "-fPIC", "derrno.c"]));
+        let copy = copy.display();
+        [format!("-I{copy}"), format!("{copy}/derrno.o")]
+    });
+    check_shared_library(&out, &first, &first);
+    check_shared_library(&out, &first, &second);
 }
 
 #[test]

@@ -5,7 +5,10 @@ use std::process::Command;
 use std::sync::Mutex;
 
 use derrno::Domain;
-use derrno_tests::c::{SANITIZE, STANDARDS, WARNINGS, archive, check_cpp, compile, inline_lookups};
+use derrno_tests::c::{
+    SANITIZE, STANDARDS, WARNINGS, archive, check_cpp, check_shared_library, compile,
+    inline_lookups, linked,
+};
 use derrno_tests::catalog::code_count;
 use derrno_tests::workspace::{root, run, scratch, stdout};
 
@@ -18,6 +21,13 @@ fn the_error_categories_work_with_boost() {
         &[&["-std=c++20", "-DDERRNO_BOOST"], SANITIZE].concat(),
     );
     check_cpp(&out, "clang++", &["-std=c++17", "-DDERRNO_BOOST"]);
+}
+
+#[test]
+fn a_boost_error_from_a_shared_library_keeps_its_status() {
+    let mut provider = linked(&archive()[0]);
+    provider.push("-DDERRNO_BOOST".to_owned());
+    check_shared_library(&scratch("cpp-shared-boost"), &provider, &provider);
 }
 
 #[test]
