@@ -43,53 +43,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_5a70f729735b
+#if defined DERRNO_H && !defined DERRNO_COPY_2a09082ab788
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_5a70f729735b
+#define DERRNO_COPY_2a09082ab788
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_5a70f729735b
-#define derrno_sqlite_classify derrno_sqlite_classify_5a70f729735b
-#define derrno_raft_classify derrno_raft_classify_5a70f729735b
-#define derrno_from_dqlite_node derrno_from_dqlite_node_5a70f729735b
-#define derrno_from_dqlite_client derrno_from_dqlite_client_5a70f729735b
-#define derrno_ok derrno_ok_5a70f729735b
-#define derrno_no_response derrno_no_response_5a70f729735b
-#define derrno_with_text derrno_with_text_5a70f729735b
-#define derrno_classify derrno_classify_5a70f729735b
-#define derrno_lost_includes derrno_lost_includes_5a70f729735b
-#define derrno_may_retry derrno_may_retry_5a70f729735b
-#define derrno_domain derrno_domain_5a70f729735b
-#define derrno_is derrno_is_5a70f729735b
-#define derrno_version derrno_version_5a70f729735b
-#define derrno_domain_name derrno_domain_name_5a70f729735b
-#define derrno_kind_name derrno_kind_name_5a70f729735b
-#define derrno_advice_name derrno_advice_name_5a70f729735b
-#define derrno_effect_name derrno_effect_name_5a70f729735b
-#define derrno_severity_name derrno_severity_name_5a70f729735b
-#define derrno_origin_name derrno_origin_name_5a70f729735b
-#define derrno_lost_name derrno_lost_name_5a70f729735b
-#define derrno_name derrno_name_5a70f729735b
-#define derrno_format derrno_format_5a70f729735b
-#define derrno_doubt_message derrno_doubt_message_5a70f729735b
-#define derrno_request_init derrno_request_init_5a70f729735b
-#define derrno_request_outcome derrno_request_outcome_5a70f729735b
-#define derrno_request_doubt derrno_request_doubt_5a70f729735b
-#define derrno_request_stop_reason derrno_request_stop_reason_5a70f729735b
-#define derrno_request_attempts derrno_request_attempts_5a70f729735b
-#define derrno_request_lost derrno_request_lost_5a70f729735b
-#define derrno_request_lost_leader derrno_request_lost_leader_5a70f729735b
-#define derrno_request_missing_facts derrno_request_missing_facts_5a70f729735b
-#define derrno_request_poll derrno_request_poll_5a70f729735b
-#define derrno_request_report_success derrno_request_report_success_5a70f729735b
-#define derrno_request_report_failure derrno_request_report_failure_5a70f729735b
-#define derrno_request_report_verification derrno_request_report_verification_5a70f729735b
-#define derrno_request_report_misuse derrno_request_report_misuse_5a70f729735b
-#define derrno_request_cancel derrno_request_cancel_5a70f729735b
+#define derrno_dqlite_classify derrno_dqlite_classify_2a09082ab788
+#define derrno_sqlite_classify derrno_sqlite_classify_2a09082ab788
+#define derrno_raft_classify derrno_raft_classify_2a09082ab788
+#define derrno_from_dqlite_node derrno_from_dqlite_node_2a09082ab788
+#define derrno_from_dqlite_client derrno_from_dqlite_client_2a09082ab788
+#define derrno_ok derrno_ok_2a09082ab788
+#define derrno_no_response derrno_no_response_2a09082ab788
+#define derrno_with_text derrno_with_text_2a09082ab788
+#define derrno_classify derrno_classify_2a09082ab788
+#define derrno_lost_includes derrno_lost_includes_2a09082ab788
+#define derrno_may_retry derrno_may_retry_2a09082ab788
+#define derrno_domain derrno_domain_2a09082ab788
+#define derrno_is derrno_is_2a09082ab788
+#define derrno_version derrno_version_2a09082ab788
+#define derrno_domain_name derrno_domain_name_2a09082ab788
+#define derrno_kind_name derrno_kind_name_2a09082ab788
+#define derrno_advice_name derrno_advice_name_2a09082ab788
+#define derrno_effect_name derrno_effect_name_2a09082ab788
+#define derrno_severity_name derrno_severity_name_2a09082ab788
+#define derrno_origin_name derrno_origin_name_2a09082ab788
+#define derrno_lost_name derrno_lost_name_2a09082ab788
+#define derrno_name derrno_name_2a09082ab788
+#define derrno_format derrno_format_2a09082ab788
+#define derrno_doubt_message derrno_doubt_message_2a09082ab788
+#define derrno_request_init derrno_request_init_2a09082ab788
+#define derrno_request_outcome derrno_request_outcome_2a09082ab788
+#define derrno_request_doubt derrno_request_doubt_2a09082ab788
+#define derrno_request_stop_reason derrno_request_stop_reason_2a09082ab788
+#define derrno_request_attempts derrno_request_attempts_2a09082ab788
+#define derrno_request_lost derrno_request_lost_2a09082ab788
+#define derrno_request_lost_leader derrno_request_lost_leader_2a09082ab788
+#define derrno_request_missing_facts derrno_request_missing_facts_2a09082ab788
+#define derrno_request_poll derrno_request_poll_2a09082ab788
+#define derrno_request_report_success derrno_request_report_success_2a09082ab788
+#define derrno_request_report_failure derrno_request_report_failure_2a09082ab788
+#define derrno_request_report_verification derrno_request_report_verification_2a09082ab788
+#define derrno_request_report_misuse derrno_request_report_misuse_2a09082ab788
+#define derrno_request_cancel derrno_request_cancel_2a09082ab788
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -863,11 +863,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_5a70f729735b(rv, failure_code, message) \
+#define derrno_from_dqlite_client_2a09082ab788(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_5a70f729735b)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_2a09082ab788)(derrno_rv_, failure_code, message); \
     })
 #endif
 
@@ -1272,7 +1272,8 @@ struct derrno_result {
     enum derrno_stop_reason stop_reason;
     uint32_t attempts;
     // The result of the last attempt, or all zeros if there is none. It does not show whether the
-    // request was applied, because an earlier attempt may have been.
+    // request was applied, because an earlier attempt may have been. Pass the whole result to your
+    // caller, or convert it as in "Returning a result" in the C reference.
     struct derrno_status status;
     // The DERRNO_DOUBT_* reasons of all attempts.
     uint32_t doubt;
@@ -1554,7 +1555,7 @@ static inline enum derrno_stop_reason derrno_retry_stop_reason(const struct derr
 
 // Returns the most recently reported status, or an all-zero one if there is none. Use
 // derrno_retry_outcome() to determine whether the request was applied, because the last attempt can
-// fail even though an earlier attempt was applied.
+// fail even though an earlier attempt was applied. Pass derrno_retry_result() to your caller.
 static inline struct derrno_status derrno_retry_status(const struct derrno_retry *retry) {
     return retry->status_;
 }

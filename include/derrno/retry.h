@@ -155,7 +155,8 @@ struct derrno_result {
     enum derrno_stop_reason stop_reason;
     uint32_t attempts;
     // The result of the last attempt, or all zeros if there is none. It does not show whether the
-    // request was applied, because an earlier attempt may have been.
+    // request was applied, because an earlier attempt may have been. Pass the whole result to your
+    // caller, or convert it as in "Returning a result" in the C reference.
     struct derrno_status status;
     // The DERRNO_DOUBT_* reasons of all attempts.
     uint32_t doubt;
@@ -437,7 +438,7 @@ static inline enum derrno_stop_reason derrno_retry_stop_reason(const struct derr
 
 // Returns the most recently reported status, or an all-zero one if there is none. Use
 // derrno_retry_outcome() to determine whether the request was applied, because the last attempt can
-// fail even though an earlier attempt was applied.
+// fail even though an earlier attempt was applied. Pass derrno_retry_result() to your caller.
 static inline struct derrno_status derrno_retry_status(const struct derrno_retry *retry) {
     return retry->status_;
 }

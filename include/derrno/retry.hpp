@@ -191,6 +191,8 @@ public:
     ::derrno_stop_reason stop_reason() const noexcept {
         return ::derrno_retry_stop_reason(&state_);
     }
+    // Only the last attempt's status, so returning or throwing it loses the doubt of earlier ones.
+    // Pass result() to your caller, or convert it as in "Returning a result" in the C reference.
     ::derrno_status status() const noexcept { return ::derrno_retry_status(&state_); }
     ::derrno_result result() const noexcept { return ::derrno_retry_result(&state_); }
 

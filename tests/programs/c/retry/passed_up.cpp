@@ -1,0 +1,89 @@
+// Checks that the reference's examples pass up a loop's outcome, whatever the last status is.
+#include "clock.h"
+
+#include "outcome.hpp"
+
+static void check_status(derrno_status status, derrno_outcome outcome) {
+    CHECK(derrno_succeeded(status) == (outcome == DERRNO_DONE));
+    CHECK(derrno::classify(status).in_doubt() == (outcome == DERRNO_IN_DOUBT));
+    const uint32_t clearing =
+        DERRNO_FACT_SENT_ONCE | DERRNO_FACT_SINGLE_STEP | DERRNO_FACT_UNREPLICATED;
+    for (uint32_t facts : {0u, clearing}) {
+        const derrno::retry_options options(std::chrono::milliseconds(20),
+                                            DERRNO_OP_SINGLE_WRITE | DERRNO_OP_NEW_SESSION);
+        int calls = 0;
+        const auto outer = derrno::retry(options.facts(facts), [&] { return calls++, status; });
+        CHECK(outer.outcome() == outcome);
+        CHECK(calls == 1 || outcome == DERRNO_FAILED);
+    }
+}
+
+// This includes combinations that no loop produces.
+static void check_all_outcomes_and_facts(derrno_status last) {
+    for (last.facts = 0; last.facts <= DERRNO_ALL_FACTS_ >> DERRNO_FACT_SHIFT_ && !failures;
+         last.facts++) {
+        for (derrno_outcome outcome : {DERRNO_DONE, DERRNO_FAILED, DERRNO_IN_DOUBT}) {
+            derrno_result result{};
+            result.outcome = outcome;
+            result.status = last;
+            check_status(status_of(result), outcome);
+        }
+    }
+}
+
+// Returns the status that the caller catches.
+static derrno_status check_thrown(const derrno::retry_state &state, derrno_outcome outcome) {
+    derrno_status status = OK;
+    try {
+        throw_unless_done(state);
+    } catch (const derrno::error &error) {
+        CHECK(outcome != DERRNO_DONE);
+        status = derrno::to_status(error.code());
+    }
+    check_status(status, outcome);
+    return status;
+}
+
+static void check_real_loops() {
+    const derrno::retry_options unique(std::chrono::seconds(1),
+                                       DERRNO_OP_UNIQUE | DERRNO_OP_NEW_SESSION);
+    const auto lost_then = [](derrno_status next) {
+        return
+            [=](const derrno::retry_state &state) { return state.attempts() == 1 ? LOST : next; };
+    };
+    derrno_status duplicate;
+    derrno_parse("kafka:46", &duplicate);
+    CHECK(!derrno_succeeded(duplicate));
+    check_thrown(derrno::retry(unique, lost_then(OK)), DERRNO_DONE);
+    check_thrown(derrno::retry(unique, lost_then(duplicate)), DERRNO_DONE);
+    check_thrown(derrno::retry(unique, lost_then(EXISTS), [] { return DERRNO_FOUND; }),
+                 DERRNO_DONE);
+    check_thrown(derrno::retry(unique, lost_then(LOST), [] { return DERRNO_RULED_OUT; }),
+                 DERRNO_FAILED);
+
+    // An ordinary error keeps its code.
+    CHECK(check_thrown(derrno::retry(unique, lost_then(REFUSED)), DERRNO_IN_DOUBT).native ==
+          REFUSED.native);
+    CHECK(check_thrown(derrno::retry(unique, [] { return INVALID; }), DERRNO_FAILED).native ==
+          INVALID.native);
+
+    // These make no attempt.
+    const std::atomic<int> cancelled{1};
+    check_thrown(derrno::retry(unique.cancel_on(cancelled), lost_then(OK)), DERRNO_FAILED);
+    check_thrown(derrno::retry(unique.resumed(std::chrono::hours(1)), lost_then(OK)),
+                 DERRNO_IN_DOUBT);
+}
+
+int main() {
+    check_real_loops();
+    int rows = 0;
+    for (uint8_t domain = 0; domain < 128; domain++) {
+        check_all_outcomes_and_facts(derrno_from_native(domain, 0)); // unlisted in many domains
+        derrno_row row;
+        for (size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++, rows++) {
+            check_all_outcomes_and_facts(row.status);
+        }
+    }
+    CHECK(rows > 3000);
+    return finish();
+}
