@@ -245,7 +245,7 @@ pub use convert::as_numbers;
 /// The cause's advice, severity, lost resource and delay are ignored. It may be in doubt, so the
 /// variant's effect is [`MAYBE_APPLIED`](Effect::MAYBE_APPLIED) unless the variant states an
 /// `effect`. A skipped field also counts as a cause, unless it is a number, a `bool`, a `char`, a
-/// `str` or a `String`, or a reference, array or slice of those.
+/// `str`, a `String` or a `Duration`, or a reference, array, slice, `Vec` or `Option` of those.
 ///
 /// # Generated items
 ///

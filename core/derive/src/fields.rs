@@ -4,7 +4,7 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote, quote_spanned};
 use syn::ext::IdentExt;
 use syn::spanned::Spanned;
-use syn::{Error, Ident, Member, Result, Type};
+use syn::{Error, GenericArgument, Ident, Member, Path, PathArguments, PathSegment, Result, Type};
 
 /// A field that is logged.
 pub(crate) struct Field {
@@ -77,16 +77,32 @@ impl Field {
 }
 
 /// Returns whether a field of this type could hold an error. Types are not resolved yet, so that is
-/// true of everything except numbers and text, and references, arrays and slices of them.
+/// true of everything except the standard types for plain data, and containers of them.
 pub(crate) fn may_be_error(ty: &Type) -> bool {
-    const UNLOGGED_DATA: [&str; 7] = ["u128", "i128", "f32", "f64", "char", "str", "String"];
+    const UNLOGGED_DATA: [&str; 10] = [
+        "u128", "i128", "f32", "f64", "char", "str", "String", "Duration", "Option", "Vec",
+    ];
+    let is_data = |segment: &PathSegment| UNLOGGED_DATA.iter().any(|name| segment.ident == name);
     match ty {
         Type::Group(group) => may_be_error(&group.elem),
         Type::Reference(reference) => may_be_error(&reference.elem),
         Type::Array(array) => may_be_error(&array.elem),
         Type::Slice(slice) => may_be_error(&slice.elem),
-        Type::Path(ty) if UNLOGGED_DATA.iter().any(|name| ty.path.is_ident(name)) => false,
+        Type::Path(ty) if ty.path.segments.last().is_some_and(is_data) => {
+            element(&ty.path).is_some_and(may_be_error)
+        }
         _ => matches!(Encoding::of(ty), Encoding::Wrapped(_)),
+    }
+}
+
+/// Returns the `T` of a type such as `Vec<T>` or `heapless::Vec<T, N>`.
+fn element(path: &Path) -> Option<&Type> {
+    let PathArguments::AngleBracketed(generics) = &path.segments.last()?.arguments else {
+        return None;
+    };
+    match generics.args.first()? {
+        GenericArgument::Type(ty) => Some(ty),
+        _ => None,
     }
 }
 

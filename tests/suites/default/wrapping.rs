@@ -24,6 +24,10 @@ enum MeterError {
     Warming(i8, #[derrno(skip)] &'static str, #[derrno(skip)] [f32; 1]) = 4,
     #[derrno(kind = OK)]
     Recovered(Status) = 5,
+    #[derrno(kind = BUSY)]
+    Full(#[derrno(skip)] Option<Duration>, #[derrno(skip)] Vec<u8>) = 6,
+    #[derrno(kind = UNAVAILABLE)]
+    Pool(#[derrno(skip)] Vec<io::Error>) = 7,
 }
 
 fn lost_reply() -> io::Error {
@@ -57,6 +61,12 @@ fn a_variant_with_a_cause_is_in_doubt_unless_it_states_its_effect() {
             2,
         ),
         (MeterError::Recovered(no_response()), Effect::NONE, 1),
+        (MeterError::Full(None, vec![]), Effect::NOT_APPLIED, 2),
+        (
+            MeterError::Pool(vec![lost_reply()]),
+            Effect::MAYBE_APPLIED,
+            1,
+        ),
     ] {
         assert_eq!(sends(&error), expected_sends, "{error:?}");
         assert_eq!(error.verdict().effect(), effect, "{error:?}");
