@@ -83,10 +83,6 @@ impl CodeInfo {
         for field in &self.fields {
             let wide = |low: i64, high: i64| high << 32 | i64::from(low as u32);
             let len = if field.ty == FieldType::Word { 1 } else { 2 };
-            if field.ty == FieldType::Code {
-                // Even a cause that was cut off after its first word can be seen to have varied.
-                args.causes |= 0b11 << args.taken;
-            }
             let value = match (field.ty, args.take(len)) {
                 (FieldType::Word, Some(&[word])) => Value::Number(word.into()),
                 (FieldType::I64, Some(&[low, high])) => Value::Number(wide(low, high).into()),
@@ -94,6 +90,7 @@ impl CodeInfo {
                     Value::Number(wide(low, high).cast_unsigned().into())
                 }
                 (FieldType::Code, Some(&[place, native])) => {
+                    args.causes |= 0b11 << (args.taken - len);
                     let code = CodeInfo::new(wrapped_status(place as u32, native as u32), elf);
                     let fields = code.take_fields(args, elf);
                     Value::Error(Box::new(code), fields)

@@ -253,7 +253,7 @@ fn a_merged_record_says_whether_its_causes_varied() {
         (2, [0x81, 2, errno, 5], 0b1111),
         (2, [0x82, 2, errno, 5], 0b0011), // the cause's fields are unknown
         (3, [7, errno, 5, 0], 0b0110),
-        (3, [7, 0x81, 2, errno], 0b1110), // only half of the inner cause fits
+        (3, [7, 0x81, 2, errno], 0b0110), // half of a cause is printed as a value
         (4, [7, 0, errno, 5], 0b1100),
     ] {
         let record = |varied| Record {
