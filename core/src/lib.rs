@@ -247,6 +247,9 @@ pub use convert::as_numbers;
 /// `effect`. A skipped field also counts as a cause, unless it is a number, a `bool`, a `char`, a
 /// `str`, a `String` or a `Duration`, or a reference, array, slice, `Vec` or `Option` of those.
 ///
+/// A `RetryError` has no status, and its last error says nothing about earlier attempts. If it is
+/// `in_doubt()`, return a variant that is in doubt too, such as one of the kind `UNKNOWN`.
+///
 /// # Generated items
 ///
 /// The macro implements [`ToStatus`](trait@ToStatus). It adds the constants `DOMAIN` and `CSV`, the
