@@ -246,6 +246,7 @@ pub use convert::as_numbers;
 /// variant's effect is [`MAYBE_APPLIED`](Effect::MAYBE_APPLIED) unless the variant states an
 /// `effect`. A skipped field also counts as a cause, unless it is a number, a `bool`, a `char`, a
 /// `str`, a `String` or a `Duration`, or a reference, array, slice, `Vec` or `Option` of those.
+/// These types are recognized by name.
 ///
 /// A `RetryError` has no status, and its last error says nothing about earlier attempts. If it is
 /// `in_doubt()`, return a variant that is in doubt too, such as one of the kind `UNKNOWN`.

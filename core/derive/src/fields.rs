@@ -4,7 +4,7 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote, quote_spanned};
 use syn::ext::IdentExt;
 use syn::spanned::Spanned;
-use syn::{Error, GenericArgument, Ident, Member, Path, PathArguments, PathSegment, Result, Type};
+use syn::{Error, GenericArgument, Ident, Member, Path, PathArguments, Result, Type};
 
 /// A field that is logged.
 pub(crate) struct Field {
@@ -79,17 +79,21 @@ impl Field {
 /// Returns whether a field of this type could hold an error. Types are not resolved yet, so that is
 /// true of everything except the standard types for plain data, and containers of them.
 pub(crate) fn may_be_error(ty: &Type) -> bool {
-    const UNLOGGED_DATA: [&str; 10] = [
-        "u128", "i128", "f32", "f64", "char", "str", "String", "Duration", "Option", "Vec",
+    const UNLOGGED_DATA: [&str; 8] = [
+        "u128", "i128", "f32", "f64", "char", "str", "String", "Duration",
     ];
-    let is_data = |segment: &PathSegment| UNLOGGED_DATA.iter().any(|name| segment.ident == name);
+    const CONTAINERS: [&str; 2] = ["Option", "Vec"];
+    let is_in = |names: &[&str], path: &Path| {
+        (path.segments.last()).is_some_and(|last| names.iter().any(|name| last.ident == name))
+    };
     match ty {
         Type::Group(group) => may_be_error(&group.elem),
         Type::Reference(reference) => may_be_error(&reference.elem),
         Type::Array(array) => may_be_error(&array.elem),
         Type::Slice(slice) => may_be_error(&slice.elem),
-        Type::Path(ty) if ty.path.segments.last().is_some_and(is_data) => {
-            element(&ty.path).is_some_and(may_be_error)
+        Type::Path(ty) if is_in(&UNLOGGED_DATA, &ty.path) => false,
+        Type::Path(ty) if is_in(&CONTAINERS, &ty.path) => {
+            element(&ty.path).is_none_or(may_be_error)
         }
         _ => matches!(Encoding::of(ty), Encoding::Wrapped(_)),
     }
