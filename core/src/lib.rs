@@ -248,8 +248,9 @@ pub use convert::as_numbers;
 /// `str`, a `String` or a `Duration`, or a reference, array, slice, `Vec` or `Option` of those.
 /// These types are recognized by name.
 ///
-/// A `RetryError` has no status, and its last error says nothing about earlier attempts. If it is
-/// `in_doubt()`, return a variant that is in doubt too, such as one of the kind `UNKNOWN`.
+/// A `RetryError` does not implement `ToStatus`, and its last error says nothing about earlier
+/// attempts. If it is `in_doubt()`, return a variant that is in doubt too, such as one of the kind
+/// `UNKNOWN`.
 ///
 /// # Generated items
 ///
