@@ -162,3 +162,18 @@ pub(crate) fn arm(variant: &Ident, fields: &[Field]) -> TokenStream {
     }
     quote!(Self::#variant { #(#members: #values,)* .. } => #args,)
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_named_capacity_is_not_an_error() {
+        for (ty, expected) in [
+            ("heapless::String<N>", false),
+            ("heapless::Vec<u8, N>", false),
+            ("heapless::Vec<E, N>", true),
+        ] {
+            let parsed = syn::parse_str(ty).expect("a type");
+            assert_eq!(super::may_be_error(&parsed), expected, "{ty}");
+        }
+    }
+}
