@@ -450,3 +450,28 @@ fn a_positive_number_in_a_zephyr_log_is_a_code_only_if_it_is_called_errno() {
         assert_eq!(codes(line), ["ETIMEDOUT"], "{line}");
     }
 }
+
+#[test]
+fn a_level_in_capitals_does_not_select_zephyrs_numbers() {
+    let codes = |level: &str, message: &str| {
+        let found = derrno_text::recognize(format!("{level} {message}").as_bytes());
+        Vec::from_iter(found.iter().filter_map(|one| one.code()?.name()))
+    };
+    assert_eq!(codes("<WRN>", "send failed, errno 107"), ["ENOTCONN"]);
+    assert_eq!(codes("", "mqtt_connect: -116 <ERROR>"), ["ETIMEDOUT"]);
+    for message in [
+        "send failed, errno 107",
+        "send failed -116",
+        "no response (-116)",
+        "Failed to connect: -116",
+        "Failed to create socket: -23",
+        "getaddrinfo() failed, err -11",
+        "poll error: 104",
+    ] {
+        let elsewhere = codes("<other>", message);
+        assert_ne!(codes("<err>", message), elsewhere, "{message}");
+        for level in ["<ERR>", "<WRN>", "<INF>", "<DBG>", "<Err>", "<ERROR>"] {
+            assert_eq!(codes(level, message), elsewhere, "{level} {message}");
+        }
+    }
+}
