@@ -446,16 +446,16 @@ bool derrno_is_a(struct derrno_status status, struct derrno_status ancestor);
 bool derrno_row_at(uint8_t domain, size_t index, struct derrno_row *out, size_t out_size);
 
 // Returns the closest errno value, using Linux's numbering. A success maps to 0, and an unknown
-// error to EIO. The result is also EIO if the write is in doubt and the closest value would mean
-// "not applied". Library only.
+// error to EIO. The result is also EIO if the write is applied or in doubt and the closest value
+// would mean "not applied". Library only.
 int derrno_to_errno(struct derrno_status status);
 
-// Returns the closest gRPC status, from 0 to 16. The result is 2 (UNKNOWN) if the write is in
-// doubt and the closest status would mean "not applied". Library only.
+// Returns the closest gRPC status, from 0 to 16. The result is 2 (UNKNOWN) if the write is applied
+// or in doubt and the closest status would mean "not applied". Library only.
 int derrno_to_grpc(derrno_verdict verdict);
 
-// Returns the closest HTTP status, such as 404. The result is 500 if the write is in doubt and the
-// closest status would mean "not applied". Library only.
+// Returns the closest HTTP status, such as 404. The result is 500 if the write is applied or in
+// doubt and the closest status would mean "not applied". Library only.
 int derrno_to_http(derrno_verdict verdict);
 
 #ifdef __cplusplus

@@ -286,10 +286,16 @@ impl Verdict {
         self.0 & (Verdict::UNLISTED | Verdict::KIND_MASK) == 0
     }
 
+    /// Returns whether this is an error after which the write was applied, or may have been.
+    pub(crate) const fn may_have_written(self) -> bool {
+        self.in_doubt() || matches!(self.effect(), Effect::APPLIED) && !self.is_ok()
+    }
+
     /// Returns the closest HTTP status that keeps the doubt.
     ///
-    /// This is [the kind's status](Kind::to_http), or 500 if the write is in doubt and that status
-    /// would mean "not applied". [`Facts`] that clear the doubt restore the kind's status.
+    /// This is [the kind's status](Kind::to_http), or 500 if the write is applied or in doubt and
+    /// that status would mean "not applied". [`Facts`] that clear the doubt restore the kind's
+    /// status.
     ///
     /// ```
     /// use derrno::codes::fluss;
@@ -303,7 +309,7 @@ impl Verdict {
     #[must_use]
     pub const fn to_http(self) -> u16 {
         let closest = self.kind().to_http();
-        if self.in_doubt() {
+        if self.may_have_written() {
             http_with_doubt(closest)
         } else {
             closest
@@ -312,8 +318,8 @@ impl Verdict {
 
     /// Returns the number of the closest gRPC status that keeps the doubt, from 0 to 16.
     ///
-    /// This is [the kind's status](Kind::to_grpc), or 2 (`UNKNOWN`) if the write is in doubt and
-    /// that status would mean "not applied".
+    /// This is [the kind's status](Kind::to_grpc), or 2 (`UNKNOWN`) if the write is applied or in
+    /// doubt and that status would mean "not applied".
     #[must_use]
     pub const fn to_grpc(self) -> i32 {
         self.grpc().number() as i32
@@ -323,7 +329,7 @@ impl Verdict {
     #[must_use]
     pub const fn grpc(self) -> Grpc {
         let closest = self.kind().grpc();
-        if self.in_doubt() {
+        if self.may_have_written() {
             closest.with_doubt()
         } else {
             closest

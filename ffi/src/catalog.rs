@@ -134,22 +134,22 @@ pub unsafe extern "C" fn derrno_row_at(
 }
 
 /// Returns the closest errno value, using Linux's numbering. A success maps to 0, and an unknown
-/// error to EIO. The result is also EIO if the write is in doubt and the closest value would mean
-/// "not applied". Library only.
+/// error to EIO. The result is also EIO if the write is applied or in doubt and the closest value
+/// would mean "not applied". Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_errno(status: derrno_status) -> c_int {
     Status::from(status).to_errno()
 }
 
-/// Returns the closest gRPC status, from 0 to 16. The result is 2 (UNKNOWN) if the write is in
-/// doubt and the closest status would mean "not applied". Library only.
+/// Returns the closest gRPC status, from 0 to 16. The result is 2 (UNKNOWN) if the write is applied
+/// or in doubt and the closest status would mean "not applied". Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_grpc(verdict: derrno_verdict) -> c_int {
     Verdict::from(verdict).to_grpc()
 }
 
-/// Returns the closest HTTP status, such as 404. The result is 500 if the write is in doubt and the
-/// closest status would mean "not applied". Library only.
+/// Returns the closest HTTP status, such as 404. The result is 500 if the write is applied or in
+/// doubt and the closest status would mean "not applied". Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_http(verdict: derrno_verdict) -> c_int {
     Verdict::from(verdict).to_http().into()

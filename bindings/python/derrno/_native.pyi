@@ -211,13 +211,13 @@ class Status:
         """The HTTP-like status that accompanies the code, or 0 if there is none."""
     @property
     def errno(self) -> str:
-        """The name of the closest errno, "EIO" if that would lose the doubt, or "OK" on success."""
+        """The name of the closest errno, "EIO" if that could hide a write, or "OK" on success."""
     @property
     def grpc(self) -> str:
-        """The name of the closest gRPC status, or "UNKNOWN" if that would lose the doubt."""
+        """The name of the closest gRPC status, or "UNKNOWN" if that could hide a write."""
     @property
     def http(self) -> int:
-        """The closest HTTP status, or 500 if that would lose the doubt."""
+        """The closest HTTP status, or 500 if that could hide a write."""
     @property
     def parents(self) -> list[Status]:
         """The direct base classes of an exception class. There are at most two."""

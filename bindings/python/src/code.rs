@@ -451,19 +451,19 @@ impl PyStatus {
         self.row().map_or(0, |row| row.http_status())
     }
 
-    /// The name of the closest errno, "EIO" if that would lose the doubt, or "OK" on success.
+    /// The name of the closest errno, "EIO" if that could hide a write, or "OK" on success.
     #[getter]
     fn errno(&self) -> &'static str {
         self.status.errno().name()
     }
 
-    /// The name of the closest gRPC status, or "UNKNOWN" if that would lose the doubt.
+    /// The name of the closest gRPC status, or "UNKNOWN" if that could hide a write.
     #[getter]
     fn grpc(&self) -> &'static str {
         self.verdict().grpc().name()
     }
 
-    /// The closest HTTP status, or 500 if that would lose the doubt.
+    /// The closest HTTP status, or 500 if that could hide a write.
     #[getter]
     fn http(&self) -> u16 {
         self.verdict().to_http()

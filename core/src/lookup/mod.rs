@@ -464,7 +464,8 @@ impl Status {
     /// Returns the closest errno value, numbered as on Linux. For an unlisted code, it is derived
     /// from the kind of the verdict.
     ///
-    /// The result is `EIO` if the write is in doubt and the closest value would mean "not applied".
+    /// The result is `EIO` if the write is applied or in doubt and the closest value would mean
+    /// "not applied".
     #[must_use]
     pub fn to_errno(self) -> i32 {
         self.errno().number().into()
@@ -478,7 +479,7 @@ impl Status {
         let closest = self
             .attributes()
             .map_or(verdict.kind().errno(), |attributes| attributes.errno);
-        if verdict.in_doubt() {
+        if verdict.may_have_written() {
             closest.with_doubt()
         } else {
             closest

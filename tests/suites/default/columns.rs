@@ -56,11 +56,14 @@ fn every_column_agrees_with_the_rows_in_every_context() {
                 code.message(),
                 "{code}"
             );
-            assert_eq!(
-                code.with_facts(derrno::Facts::READ).errno(), // doubt can replace the value
-                row.map_or(verdict.kind().errno(), |row| row.errno()),
-                "{code}"
-            );
+            // A possible write can replace the value, which conversions.rs checks.
+            if verdict.effect() != derrno::Effect::APPLIED {
+                assert_eq!(
+                    code.with_facts(derrno::Facts::READ).errno(),
+                    row.map_or(verdict.kind().errno(), |row| row.errno()),
+                    "{code}"
+                );
+            }
             assert_eq!(
                 code.parent(),
                 row.and_then(|row| row.parent())

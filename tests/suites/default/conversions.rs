@@ -1,4 +1,4 @@
-//! A conversion to errno, HTTP or gRPC keeps the doubt, and changes nothing else.
+//! A conversion to errno, HTTP or gRPC never hides a possible write, and changes nothing else.
 
 use derrno::codes::{errno, grpc, http};
 use derrno::{Code, Domain, Effect, Facts, Kind, Status, Verdict};
@@ -8,9 +8,10 @@ use derrno_tests::catalog::rows;
 #[track_caller]
 fn check(verdict: Verdict, converted: i32, closest: i32, fallback: Code) {
     let in_doubt = |native| Status::new(fallback.domain(), native).verdict().in_doubt();
-    let loses_doubt = |native| verdict.in_doubt() && !in_doubt(native);
-    assert!(!loses_doubt(converted), "{verdict} becomes {converted}");
-    let expected = if loses_doubt(closest) {
+    let is_applied_error = verdict.effect() == Effect::APPLIED && !verdict.is_ok();
+    let hides_write = |native| (verdict.in_doubt() || is_applied_error) && !in_doubt(native);
+    assert!(!hides_write(converted), "{verdict} becomes {converted}");
+    let expected = if hides_write(closest) {
         fallback.native()
     } else {
         closest
