@@ -1,6 +1,7 @@
 //! Converts every error from the embedded Rust crates. `make test` runs this test with all features
 //! enabled.
 #![cfg(all(
+    feature = "errno",
     feature = "embedded-hal",
     feature = "embedded-io",
     feature = "embedded-storage",
@@ -11,7 +12,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-use derrno::codes::embedded;
+use derrno::codes::{embedded, errno};
 use derrno::retry::Failure;
 use derrno::{Domain, Effect, Facts, Kind, Operation, Status, ToStatus};
 use embassy_net::{dns, tcp, udp};
@@ -160,15 +161,21 @@ fn the_io_error_kind_of_a_status_keeps_its_doubt() {
     for row in tables.flat_map(|table| table.rows()) {
         for facts in [Facts::NONE, Facts::RESENT, Facts::READ] {
             let status = row.status().with_facts(facts);
-            let closest = ErrorKind::from(status.verdict().kind());
-            if status.verdict().in_doubt() && !closest.verdict().in_doubt() {
-                assert!(
-                    WriteFmtError::Other(status).verdict().in_doubt(),
-                    "{status}"
-                );
-            } else {
-                assert_eq!(embedded_io::Error::kind(&status), closest, "{status}");
-            }
+            let kind = embedded_io::Error::kind(&status);
+            assert_eq!(kind, status.verdict().kind().into(), "{status}");
+            assert!(kind.verdict().in_doubt(), "{status}");
         }
+    }
+}
+
+#[test]
+fn a_missing_or_existing_file_keeps_its_kind_and_verdict() {
+    for (code, kind) in [
+        (errno::ENOENT, ErrorKind::NotFound),
+        (errno::EEXIST, ErrorKind::AlreadyExists),
+    ] {
+        let status = Status::from_code(code);
+        assert_eq!(embedded_io::Error::kind(&status), kind);
+        assert_eq!(kind.verdict(), status.verdict());
     }
 }
