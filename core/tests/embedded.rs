@@ -1,7 +1,9 @@
 //! Converts every error from the embedded Rust crates. `make test` runs this test with all features
 //! enabled.
 #![cfg(all(
+    feature = "derive",
     feature = "errno",
+    feature = "littlefs",
     feature = "embedded-hal",
     feature = "embedded-io",
     feature = "embedded-storage",
@@ -12,13 +14,14 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-use derrno::codes::{embedded, errno};
+use derrno::codes::{embedded, errno, littlefs};
+use derrno::log::Args;
 use derrno::retry::Failure;
 use derrno::{Domain, Effect, Facts, Kind, Operation, Status, ToStatus};
 use embassy_net::{dns, tcp, udp};
 use embedded_hal::i2c::NoAcknowledgeSource;
 use embedded_hal::{digital, i2c, pwm, spi};
-use embedded_io::{ErrorKind, ReadExactError, WriteFmtError};
+use embedded_io::{Error as _, ErrorKind, Read, ReadExactError, WriteFmtError};
 use embedded_nal::{TcpErrorKind, nb};
 use embedded_storage::nor_flash::NorFlashErrorKind;
 
@@ -97,21 +100,50 @@ fn every_variant_has_its_own_code_and_every_code_has_a_variant() {
     assert_eq!(BTreeSet::from_iter(converted.concat()), rows);
 }
 
-#[test]
-fn a_wrapper_has_the_code_of_its_inner_error() {
-    let timeout = ErrorKind::TimedOut;
-    fn describe(error: impl ToStatus) -> (derrno::Code, derrno::Verdict) {
-        (error.code(), error.verdict())
-    }
-    assert_eq!(describe(ReadExactError::Other(timeout)), describe(timeout));
-    assert_eq!(describe(WriteFmtError::Other(timeout)), describe(timeout));
-    assert_eq!(describe(nb::Error::Other(timeout)), describe(timeout));
+#[derive(ToStatus)]
+#[derrno(domain = 0x81, name = "disk")]
+#[repr(u8)]
+enum DiskError {
+    #[derrno(kind = IO, severity = FATAL)]
+    Worn { block: u16 } = 1,
 }
 
 #[test]
-fn an_nb_error_keeps_the_requested_delay() {
-    let failure = Failure::new(&ErrorKind::TimedOut).retry_after(500);
-    assert_eq!(Failure::new(&nb::Error::Other(failure)), failure);
+fn a_wrapper_means_what_its_inner_error_does() {
+    fn meaning<E: ToStatus>(error: E) -> (derrno::Code, Failure, Args, usize) {
+        let fields = error.append_fields(Args::new([]));
+        (error.code(), Failure::new(&error), fields, E::FIELD_WORDS)
+    }
+    fn check(error: &impl ToStatus) {
+        assert_eq!(meaning(ReadExactError::Other(error)), meaning(error));
+        assert_eq!(meaning(WriteFmtError::Other(error)), meaning(error));
+        assert_eq!(meaning(nb::Error::Other(error)), meaning(error));
+    }
+    check(&ErrorKind::TimedOut);
+    check(&Failure::new(&ErrorKind::TimedOut).retry_after(500));
+    check(&DiskError::Worn { block: 9 });
+}
+
+#[test]
+fn the_question_mark_keeps_a_drivers_status() {
+    for status in littlefs::TABLE.rows().map(|row| row.status()) {
+        assert_eq!(Status::from(ReadExactError::Other(status)), status);
+        assert_eq!(Status::from(WriteFmtError::Other(status)), status);
+    }
+}
+
+// The example in docs/FIRMWARE-REFERENCE.md.
+fn read_frame(uart: &mut impl Read, frame: &mut [u8]) -> Result<(), ReadExactError<ErrorKind>> {
+    uart.read_exact(frame).map_err(|error| match error {
+        ReadExactError::UnexpectedEof => ReadExactError::UnexpectedEof,
+        ReadExactError::Other(error) => ReadExactError::Other(error.kind()),
+    })
+}
+
+#[test]
+fn an_error_without_a_status_can_be_replaced_with_its_kind() {
+    let error = read_frame(&mut &b"short"[..], &mut [0; 8]).unwrap_err();
+    assert!(Status::from(error).is(embedded::IO_UNEXPECTED_EOF));
 }
 
 #[test]

@@ -7,7 +7,7 @@
 //! | feature | types |
 //! | --- | --- |
 //! | `embedded-hal` | `ErrorKind` of `i2c`, `spi`, `digital` and `pwm` |
-//! | `embedded-io` | `ErrorKind`, `ReadExactError`, `WriteFmtError` |
+//! | `embedded-io` | `ErrorKind`, and `ReadExactError` and `WriteFmtError` of any error that has a code |
 //! | `embedded-storage` | `NorFlashErrorKind` |
 //! | `embedded-nal` | `TcpErrorKind`, and `nb::Error` of any error that has a code |
 //! | `embassy-net` | the errors of `tcp` and `udp` |

@@ -10,7 +10,7 @@ fn first_block<'a>(page: &'a str, language: &str) -> (&'a str, &'a str) {
     let block = page
         .split_once(&format!("```{language}\n"))
         .and_then(|(_, rest)| rest.split_once("```\n"));
-    block.unwrap_or_else(|| panic!("README.md has no ```{language} block at the expected place"))
+    block.unwrap_or_else(|| panic!("the page has no ```{language} block at the expected place"))
 }
 
 #[test]
@@ -74,6 +74,12 @@ fn readme_call_is_from_the_tested_guide() {
     for line in first_block(&readme, "py").0.lines() {
         assert!(guide.contains(line), "docs/PYTHON.md does not have: {line}");
     }
+}
+
+#[test]
+fn the_firmware_references_example_is_from_a_test() {
+    let page = read("docs/FIRMWARE-REFERENCE.md");
+    assert!(read("core/tests/embedded.rs").contains(first_block(&page, "rust").0));
 }
 
 /// The compiler ignores a file that no `mod` declares, so the tests in such a file would never run.
