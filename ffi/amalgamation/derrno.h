@@ -43,53 +43,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_2a09082ab788
+#if defined DERRNO_H && !defined DERRNO_COPY_37db53b189f3
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_2a09082ab788
+#define DERRNO_COPY_37db53b189f3
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_2a09082ab788
-#define derrno_sqlite_classify derrno_sqlite_classify_2a09082ab788
-#define derrno_raft_classify derrno_raft_classify_2a09082ab788
-#define derrno_from_dqlite_node derrno_from_dqlite_node_2a09082ab788
-#define derrno_from_dqlite_client derrno_from_dqlite_client_2a09082ab788
-#define derrno_ok derrno_ok_2a09082ab788
-#define derrno_no_response derrno_no_response_2a09082ab788
-#define derrno_with_text derrno_with_text_2a09082ab788
-#define derrno_classify derrno_classify_2a09082ab788
-#define derrno_lost_includes derrno_lost_includes_2a09082ab788
-#define derrno_may_retry derrno_may_retry_2a09082ab788
-#define derrno_domain derrno_domain_2a09082ab788
-#define derrno_is derrno_is_2a09082ab788
-#define derrno_version derrno_version_2a09082ab788
-#define derrno_domain_name derrno_domain_name_2a09082ab788
-#define derrno_kind_name derrno_kind_name_2a09082ab788
-#define derrno_advice_name derrno_advice_name_2a09082ab788
-#define derrno_effect_name derrno_effect_name_2a09082ab788
-#define derrno_severity_name derrno_severity_name_2a09082ab788
-#define derrno_origin_name derrno_origin_name_2a09082ab788
-#define derrno_lost_name derrno_lost_name_2a09082ab788
-#define derrno_name derrno_name_2a09082ab788
-#define derrno_format derrno_format_2a09082ab788
-#define derrno_doubt_message derrno_doubt_message_2a09082ab788
-#define derrno_request_init derrno_request_init_2a09082ab788
-#define derrno_request_outcome derrno_request_outcome_2a09082ab788
-#define derrno_request_doubt derrno_request_doubt_2a09082ab788
-#define derrno_request_stop_reason derrno_request_stop_reason_2a09082ab788
-#define derrno_request_attempts derrno_request_attempts_2a09082ab788
-#define derrno_request_lost derrno_request_lost_2a09082ab788
-#define derrno_request_lost_leader derrno_request_lost_leader_2a09082ab788
-#define derrno_request_missing_facts derrno_request_missing_facts_2a09082ab788
-#define derrno_request_poll derrno_request_poll_2a09082ab788
-#define derrno_request_report_success derrno_request_report_success_2a09082ab788
-#define derrno_request_report_failure derrno_request_report_failure_2a09082ab788
-#define derrno_request_report_verification derrno_request_report_verification_2a09082ab788
-#define derrno_request_report_misuse derrno_request_report_misuse_2a09082ab788
-#define derrno_request_cancel derrno_request_cancel_2a09082ab788
+#define derrno_dqlite_classify derrno_dqlite_classify_37db53b189f3
+#define derrno_sqlite_classify derrno_sqlite_classify_37db53b189f3
+#define derrno_raft_classify derrno_raft_classify_37db53b189f3
+#define derrno_from_dqlite_node derrno_from_dqlite_node_37db53b189f3
+#define derrno_from_dqlite_client derrno_from_dqlite_client_37db53b189f3
+#define derrno_ok derrno_ok_37db53b189f3
+#define derrno_no_response derrno_no_response_37db53b189f3
+#define derrno_with_text derrno_with_text_37db53b189f3
+#define derrno_classify derrno_classify_37db53b189f3
+#define derrno_lost_includes derrno_lost_includes_37db53b189f3
+#define derrno_may_retry derrno_may_retry_37db53b189f3
+#define derrno_domain derrno_domain_37db53b189f3
+#define derrno_is derrno_is_37db53b189f3
+#define derrno_version derrno_version_37db53b189f3
+#define derrno_domain_name derrno_domain_name_37db53b189f3
+#define derrno_kind_name derrno_kind_name_37db53b189f3
+#define derrno_advice_name derrno_advice_name_37db53b189f3
+#define derrno_effect_name derrno_effect_name_37db53b189f3
+#define derrno_severity_name derrno_severity_name_37db53b189f3
+#define derrno_origin_name derrno_origin_name_37db53b189f3
+#define derrno_lost_name derrno_lost_name_37db53b189f3
+#define derrno_name derrno_name_37db53b189f3
+#define derrno_format derrno_format_37db53b189f3
+#define derrno_doubt_message derrno_doubt_message_37db53b189f3
+#define derrno_request_init derrno_request_init_37db53b189f3
+#define derrno_request_outcome derrno_request_outcome_37db53b189f3
+#define derrno_request_doubt derrno_request_doubt_37db53b189f3
+#define derrno_request_stop_reason derrno_request_stop_reason_37db53b189f3
+#define derrno_request_attempts derrno_request_attempts_37db53b189f3
+#define derrno_request_lost derrno_request_lost_37db53b189f3
+#define derrno_request_lost_leader derrno_request_lost_leader_37db53b189f3
+#define derrno_request_missing_facts derrno_request_missing_facts_37db53b189f3
+#define derrno_request_poll derrno_request_poll_37db53b189f3
+#define derrno_request_report_success derrno_request_report_success_37db53b189f3
+#define derrno_request_report_failure derrno_request_report_failure_37db53b189f3
+#define derrno_request_report_verification derrno_request_report_verification_37db53b189f3
+#define derrno_request_report_misuse derrno_request_report_misuse_37db53b189f3
+#define derrno_request_cancel derrno_request_cancel_37db53b189f3
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -863,11 +863,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_2a09082ab788(rv, failure_code, message) \
+#define derrno_from_dqlite_client_37db53b189f3(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_2a09082ab788)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_37db53b189f3)(derrno_rv_, failure_code, message); \
     })
 #endif
 
@@ -1273,7 +1273,7 @@ struct derrno_result {
     uint32_t attempts;
     // The result of the last attempt, or all zeros if there is none. It does not show whether the
     // request was applied, because an earlier attempt may have been. Pass the whole result to your
-    // caller, or convert it as in "Returning a result" in the C reference.
+    // caller, or convert it with derrno_result_status().
     struct derrno_status status;
     // The DERRNO_DOUBT_* reasons of all attempts.
     uint32_t doubt;
@@ -1571,6 +1571,25 @@ static inline struct derrno_result derrno_retry_result(const struct derrno_retry
                                          missing << DERRNO_FACT_SHIFT_,
                                          DERRNO_NULL_};
     return result;
+}
+
+// Internal: an unlisted code, which is in doubt. Its number is not 0, so that it is true as a
+// std::error_code.
+#define DERRNO_UNKNOWN_STATUS_ derrno_from_native(0, -1)
+
+// Returns a status that agrees with the outcome: a success if the request is done, not applied if
+// it failed, and otherwise in doubt. Where it can, it keeps the code of the last attempt.
+static inline struct derrno_status derrno_result_status(struct derrno_result result) {
+    const bool failed = result.outcome == DERRNO_FAILED;
+    // NOT_SENT clears the last attempt's doubt, and RESENT adds that of an earlier one.
+    const uint32_t fact = failed ? DERRNO_FACT_NOT_SENT : DERRNO_FACT_RESENT;
+    const struct derrno_status status = derrno_with_facts(result.status, fact);
+    const derrno_verdict v = derrno_classify(status);
+    const bool agrees = failed ? derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED : derrno_in_doubt(v);
+    if (result.outcome == DERRNO_DONE) return derrno_ok();
+    if (agrees && !derrno_is_ok(v) && derrno_advice(v) != DERRNO_ADVICE_CONTINUE) return status;
+    // A fact cannot correct every status, such as a success.
+    return derrno_with_facts(DERRNO_UNKNOWN_STATUS_, fact);
 }
 
 // Formats a result for use in a log message, for example "done after 2 attempts" or "in doubt

@@ -8,7 +8,7 @@ use derrno_tests::headers;
 use derrno_tests::workspace::{read, root, scratch};
 
 #[test]
-fn the_headers_have_at_most_135_public_functions() {
+fn the_headers_have_at_most_139_public_functions() {
     let mut public = headers::functions();
     public.retain(|name, _| !name.ends_with('_'));
     for domain in derrno_codes::definitions() {
@@ -22,7 +22,7 @@ fn the_headers_have_at_most_135_public_functions() {
     }
     println!("{} public functions", public.len());
     assert!(
-        public.contains_key("derrno_from_libpq") && public.len() <= 135,
+        public.contains_key("derrno_from_libpq") && public.len() <= 139,
         "{:?}",
         public.keys()
     );

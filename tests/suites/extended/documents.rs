@@ -94,7 +94,7 @@ fn c_guide_programs_print_the_documented_output() {
         assert_eq!(stdout(&mut Command::new(program)), output, "{source}");
         count += 1;
     }
-    let named = ["insert.cpp", "outcome.h", "outcome.hpp"]; // run by the tests below
+    let named = ["insert.cpp", "outcome.hpp"]; // run by the tests below
     let example = read("examples/nats.c") + &read("examples/zookeeper.c"); // run by live tests
     let programs = blocks
         .iter()
@@ -172,11 +172,9 @@ fn the_cpp_loop_stores_its_row_once() {
 }
 
 #[test]
-fn a_result_that_is_returned_or_thrown_keeps_its_outcome() {
+fn a_result_that_is_returned_converted_or_thrown_keeps_its_outcome() {
     let out = scratch("c-guide-outcome");
     guide_file(&out, "outcome.hpp");
-    let header = guide_file(&out, "outcome.h");
-    compile(&out, &header, "c", "gcc", &["-std=c99", "-xc", "-c"], &[]);
     let source = root("tests/programs/c/retry/passed_up.cpp");
     let flags = ["-std=c++11", "-O1", &format!("-I{}", out.display())];
     let program = compile(&out, &source, "cpp", "g++", &flags, &archive());

@@ -1,5 +1,9 @@
-// Checks that the reference's examples pass up a loop's outcome, whatever the last status is.
+// Checks that a result keeps its outcome when it is passed up, whatever the last status is.
 #include "clock.h"
+
+#include <cerrno>
+#include <derrno/errno.h>
+#include <derrno/grpc.h>
 
 #include "outcome.hpp"
 
@@ -18,6 +22,22 @@ static void check_status(derrno_status status, derrno_outcome outcome) {
     }
 }
 
+static bool converts_to(derrno_result result, int error, int http, int grpc) {
+    return derrno_result_to_errno(result) == error && derrno_result_to_http(result) == http &&
+           derrno_result_to_grpc(result) == grpc;
+}
+
+static void check_conversions(derrno_result result) {
+    if (result.outcome == DERRNO_DONE) {
+        CHECK(converts_to(result, 0, 200, DERRNO_GRPC_OK));
+    } else if (result.outcome == DERRNO_IN_DOUBT) {
+        CHECK(converts_to(result, EIO, 500, DERRNO_GRPC_UNKNOWN));
+    } else {
+        CHECK(derrno_result_to_errno(result) > 0 && derrno_result_to_http(result) >= 400 &&
+              derrno_result_to_grpc(result) != DERRNO_GRPC_OK);
+    }
+}
+
 // This includes combinations that no loop produces.
 static void check_all_outcomes_and_facts(derrno_status last) {
     for (last.facts = 0; last.facts <= DERRNO_ALL_FACTS_ >> DERRNO_FACT_SHIFT_ && !failures;
@@ -26,7 +46,8 @@ static void check_all_outcomes_and_facts(derrno_status last) {
             derrno_result result{};
             result.outcome = outcome;
             result.status = last;
-            check_status(status_of(result), outcome);
+            check_status(derrno_result_status(result), outcome);
+            check_conversions(result);
         }
     }
 }
@@ -66,6 +87,17 @@ static void check_real_loops() {
           REFUSED.native);
     CHECK(check_thrown(derrno::retry(unique, [] { return INVALID; }), DERRNO_FAILED).native ==
           INVALID.native);
+
+    // The same rejection is a plain duplicate, or the result of the request's own first copy.
+    CHECK(converts_to(derrno::retry(unique, [] { return EXISTS; }).result(), EEXIST, 409,
+                      DERRNO_GRPC_ALREADY_EXISTS));
+    CHECK(converts_to(derrno::retry(unique, lost_then(EXISTS)).result(), EIO, 500,
+                      DERRNO_GRPC_UNKNOWN));
+
+    // A malformed request stays the client's mistake, although EINVAL by itself is in doubt.
+    const auto malformed = [] { return derrno::attempt(derrno_from_errno(EINVAL)).unsent(); };
+    CHECK(converts_to(derrno::retry(unique, malformed).result(), EINVAL, 400,
+                      DERRNO_GRPC_INVALID_ARGUMENT));
 
     // These make no attempt.
     const std::atomic<int> cancelled{1};
