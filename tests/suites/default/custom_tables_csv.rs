@@ -63,6 +63,22 @@ fn an_invalid_row_is_rejected_at_its_line() {
 }
 
 #[test]
+fn a_code_cannot_have_both_an_instance_and_a_context() {
+    let table = |first: &str, second: &str| {
+        let text = format!(
+            "domain,domain_number,name,kind,message,native,context,fields\n\
+             pump,0x81,A,io,it failed,{first}\n,,B,io,it failed,{second}\n"
+        );
+        rejection(text.as_bytes())
+    };
+    for (first, second) in [("1,,n:instance", "1,3,"), ("1,,", "1,3,n:instance")] {
+        let message = table(first, second);
+        assert!(message.starts_with("pump.csv:3: `B` has both"), "{message}");
+    }
+    assert_eq!(table("1,,a b c d n:instance", "2,3,"), "nothing");
+}
+
+#[test]
 fn an_invalid_cell_is_rejected_at_its_line() {
     let with = |columns: &str, cells: &str| {
         format!(

@@ -2,7 +2,7 @@
 
 use derrno::log::MAX_ARGS;
 
-/// A named value in the arguments of a log record.
+/// A named value in a log record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Field<'a> {
     /// The name, which consists of ASCII letters, digits and `_`.
@@ -22,6 +22,21 @@ pub enum FieldType {
     I64,
     /// `NAME:code`: a wrapped error's domain and details, its native code, and then its own fields.
     Code,
+    /// `NAME:instance`: which of several like parts failed, from 0 to 255. It is stored as the
+    /// status's context, and takes no argument.
+    Instance,
+}
+
+impl FieldType {
+    /// Returns the number of arguments that the field takes, without a wrapped error's own fields.
+    #[must_use]
+    pub const fn words(self) -> usize {
+        match self {
+            FieldType::Instance => 0,
+            FieldType::Word => 1,
+            FieldType::U64 | FieldType::I64 | FieldType::Code => 2,
+        }
+    }
 }
 
 impl Field<'_> {
@@ -29,7 +44,8 @@ impl Field<'_> {
     ///
     /// # Errors
     ///
-    /// Returns a message if an entry is malformed or repeated, or the fields do not fit.
+    /// Returns a message if an entry is malformed or repeated, there are two instances, or the
+    /// fields do not fit.
     pub fn parse_all(cell: &str) -> Result<Vec<Field<'_>>, String> {
         let (mut fields, mut words) = (Vec::<Field<'_>>::new(), 0);
         for entry in cell.split_whitespace() {
@@ -37,6 +53,7 @@ impl Field<'_> {
                 Some((name, "u64")) => (name, FieldType::U64),
                 Some((name, "i64")) => (name, FieldType::I64),
                 Some((name, "code")) => (name, FieldType::Code),
+                Some((name, "instance")) => (name, FieldType::Instance),
                 _ => (entry, FieldType::Word),
             };
             if name.is_empty()
@@ -45,10 +62,15 @@ impl Field<'_> {
             {
                 return Err(format!(
                     "invalid field {entry:?}; use a unique name, optionally followed by `:u64`, \
-                     `:i64` or `:code`"
+                     `:i64`, `:code` or `:instance`"
                 ));
             }
-            words += if ty == FieldType::Word { 1 } else { 2 };
+            if ty == FieldType::Instance && fields.iter().any(|field| field.ty == ty) {
+                return Err(format!(
+                    "{entry:?} is a second instance; a code can have only one"
+                ));
+            }
+            words += ty.words();
             if words > MAX_ARGS {
                 return Err(format!(
                     "the fields take more than {MAX_ARGS} arguments; remove some"
@@ -69,6 +91,7 @@ mod tests {
             "a:f32",
             ":code",
             "a a",
+            "a:instance b:instance",
             "a b c d e",
             "a:u64 b:code c",
         ] {

@@ -28,6 +28,9 @@ pub(super) struct CodeInfo {
     pub(super) is_from_elf: bool,
     /// Whether the code is in a custom domain that is not known.
     pub(super) lacks_table: bool,
+    /// The name and the number of the part that failed, if the table says that the context is one.
+    /// The labels then omit the context, so that they are the same for all parts.
+    pub(super) instance: Option<(&'static str, u16)>,
     fields: Vec<Field<'static>>,
 }
 
@@ -52,8 +55,13 @@ impl CodeInfo {
             );
             fields = row.as_ref().map(derrno_codes::fields);
         }
+        let fields = Field::parse_all(fields.unwrap_or("")).unwrap_or_default();
+        let instance = fields.iter().find(|field| field.ty == FieldType::Instance);
         let label = |status: Status| {
-            let text = status.to_string();
+            let text = match instance {
+                Some(_) => status.with_context_number(0).to_string(),
+                None => status.to_string(),
+            };
             if own.is_none() {
                 return printable(&text);
             }
@@ -73,56 +81,75 @@ impl CodeInfo {
             lacks_table: status.table_domain() >= Domain::FIRST_CUSTOM
                 && own.is_none()
                 && Table::for_domain(status.table_domain()).is_none(),
-            fields: Field::parse_all(fields.unwrap_or("")).unwrap_or_default(),
+            instance: instance.map(|field| (field.name, context)),
+            fields,
         }
     }
 
     /// Removes the code's fields from the front of `args`, and returns them.
     pub(super) fn take_fields(&self, args: &mut Arguments<'_>, elf: Option<&Elf>) -> Vec<Named> {
-        let mut values = Vec::new();
+        let (mut values, mut has_ended) = (Vec::new(), false);
         for field in &self.fields {
-            let wide = |low: i64, high: i64| high << 32 | i64::from(low as u32);
-            let len = if field.ty == FieldType::Word { 1 } else { 2 };
-            let value = match (field.ty, args.take(len)) {
-                (FieldType::Word, Some(&[word])) => Value::Number(word.into()),
-                (FieldType::I64, Some(&[low, high])) => Value::Number(wide(low, high).into()),
-                (FieldType::U64, Some(&[low, high])) => {
-                    Value::Number(wide(low, high).cast_unsigned().into())
-                }
-                (FieldType::Code, Some(&[place, native])) => {
-                    args.causes |= 0b11 << (args.taken - len);
-                    let code = CodeInfo::new(wrapped_status(place as u32, native as u32), elf);
-                    let fields = code.take_fields(args, elf);
-                    Value::Error(Box::new(code), fields)
-                }
-                _ => break,
-            };
-            // The arguments after an unknown error may be fields of that error.
-            let is_last = matches!(&value, Value::Error(code, _) if code.lacks_table);
-            values.push((field.name, value));
-            if is_last {
-                break;
+            if field.ty == FieldType::Instance {
+                values.extend(self.instance.map(instance_field));
+            } else if !has_ended {
+                let value = args.take_value(field.ty, elf);
+                // The arguments after an unknown error may be fields of that error.
+                has_ended = match &value {
+                    Some(Value::Error(code, _)) => code.lacks_table,
+                    value => value.is_none(),
+                };
+                values.extend(value.map(|value| (field.name, value)));
             }
         }
         values
     }
 }
 
+pub(super) fn instance_field((name, number): (&'static str, u16)) -> Named {
+    (name, Value::Number(number.into()))
+}
+
 /// The arguments of a record, which its fields consume in order.
 pub(super) struct Arguments<'a> {
     pub(super) rest: &'a [i64],
     taken: usize,
+    /// A mask of the arguments that are signed.
+    signed: u8,
     /// A mask of the arguments that hold the status of a wrapped error.
     pub(super) causes: u8,
 }
 
 impl<'a> Arguments<'a> {
-    pub(super) fn new(all: &'a [i64]) -> Arguments<'a> {
+    pub(super) fn new(all: &'a [i64], signed: u8) -> Arguments<'a> {
         Arguments {
             rest: all,
             taken: 0,
+            signed,
             causes: 0,
         }
+    }
+
+    fn take_value(&mut self, ty: FieldType, elf: Option<&Elf>) -> Option<Value> {
+        let wide = |low: i64, high: i64| high << 32 | i64::from(low as u32);
+        let first = self.taken;
+        Some(match (ty, self.take(ty.words())?) {
+            (FieldType::Word, &[word]) => Value::Number(word.into()),
+            (FieldType::I64, &[low, high]) => Value::Number(wide(low, high).into()),
+            (FieldType::U64, &[low, high]) => Value::Number(wide(low, high).cast_unsigned().into()),
+            (FieldType::Code, &[place, native]) => {
+                self.causes |= 0b11 << first;
+                let mut code = CodeInfo::new(wrapped_status(place as u32, native as u32), elf);
+                // Rust logs a cause's domain and details as a `u32`. C logs only `table_domain`,
+                // which is promoted to `int`, and whose missing instance must not be printed as 0.
+                if self.signed >> first & 1 != 0 && code.status.details() == 0 {
+                    code.instance = None;
+                }
+                let fields = code.take_fields(self, elf);
+                Value::Error(Box::new(code), fields)
+            }
+            _ => return None,
+        })
     }
 
     fn take(&mut self, len: usize) -> Option<&'a [i64]> {

@@ -96,7 +96,7 @@ impl Event {
             }
             _ => {
                 let values: Vec<_> = record.args.values().collect();
-                let mut args = Arguments::new(&values);
+                let mut args = Arguments::new(&values, record.args.signed());
                 event.fields = event.code.take_fields(&mut args, elf);
                 (event.unnamed, event.causes) = (args.rest.to_vec(), args.causes);
                 is_crash = false;

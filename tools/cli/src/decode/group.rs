@@ -11,7 +11,7 @@ use derrno_text::report::printable;
 use serde_json::json;
 
 use super::Decode;
-use super::code::Codes;
+use super::code::{Codes, Values, instance_field};
 use super::elf::Frame;
 use super::event::Event;
 use super::fleet::{self, Collector};
@@ -30,6 +30,7 @@ struct Key {
     severity: Severity,
     code: Code,
     label: String,
+    instance: Option<(&'static str, u16)>,
     site: Option<Frame>,
     /// The caller of a crash's site. Many assertions can share the function that logs them.
     caller: Option<Frame>,
@@ -139,6 +140,7 @@ impl<W> Sink for Groups<'_, W> {
             severity: event.severity,
             code: entry.record.status.code(),
             label: event.code.label_without_facts.clone(),
+            instance: event.code.instance,
             site,
             caller,
             identity: record.args.first().copied().filter(|_| lacks_callers),
@@ -185,6 +187,7 @@ impl<W: Write> Collector for Groups<'_, W> {
                         "new": is_new,
                         "severity": key.severity.name(),
                         "code": key.label,
+                        "fields": Values(key.instance.map(instance_field).as_slice()).json(),
                         "location": key.site.as_ref().map(Frame::json),
                         "caller": key.caller.as_ref().map(Frame::json),
                     });
@@ -214,8 +217,10 @@ fn write_group(out: &mut impl Write, key: &Key, group: &Group, is_new: bool) -> 
     let new = if is_new { "new" } else { "" };
     write!(
         out,
-        "{devices:7} {events:8} {new:3} {:7} {}",
-        key.severity, key.label
+        "{devices:7} {events:8} {new:3} {:7} {}{}",
+        key.severity,
+        key.label,
+        Values(key.instance.map(instance_field).as_slice())
     )?;
     match &key.site {
         Some(Frame {

@@ -19,7 +19,7 @@ use crate::show::{Failure, Outcome};
 use crate::{export, output};
 
 /// The columns. Their names and order are stable, and new ones are appended.
-const COLUMNS: [&str; 22] = [
+const COLUMNS: [&str; 23] = [
     "binary device (UTF8)",
     "int64 received (TIMESTAMP(MILLIS,true))",
     "int64 time",
@@ -42,10 +42,11 @@ const COLUMNS: [&str; 22] = [
     "binary facts (UTF8)",
     "int64 version",
     "int64 varied",
+    "int64 instance",
 ];
 
-/// The cells from `code` to `lost`, and those of `doubt` and `facts`.
-type VerdictCells = ([Cell; 6], [Cell; 2]);
+/// The cells from `code` to `lost`, those of `doubt` and `facts`, and that of `instance`.
+type VerdictCells = ([Cell; 6], [Cell; 2], Cell);
 
 /// The output table, and the cell values shared by the rows that are written next.
 struct Rows<'a> {
@@ -66,7 +67,7 @@ impl Sink for Rows<'_> {
             self.verdicts.clear();
         }
         let code = record.status;
-        let (verdict, doubt_and_facts) =
+        let (verdict, doubt_and_facts, instance) =
             self.verdicts.entry((entry.image, code)).or_insert_with(|| {
                 let info = CodeInfo::new(code, self.images.select(entry.image).as_deref());
                 let verdict = info.verdict;
@@ -88,6 +89,8 @@ impl Sink for Rows<'_> {
                 (
                     cells.map(text),
                     [export::doubt(verdict), export::facts(code)].map(optional),
+                    info.instance
+                        .map_or(Cell::Null, |(_, part)| number(part.into())),
                 )
             });
         let args: Vec<_> = record
@@ -124,6 +127,7 @@ impl Sink for Rows<'_> {
                 .chain([
                     entry.version.map_or(Cell::Null, number),
                     number(record.varied.into()),
+                    instance.clone(),
                 ]),
         )
     }

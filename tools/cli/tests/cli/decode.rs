@@ -271,6 +271,76 @@ fn a_merged_record_says_whether_its_causes_varied() {
     }
 }
 
+/// Writes a table with instances, and returns the option that loads it.
+pub(crate) fn latch_table(scratch: &str) -> String {
+    let path = directory(scratch).join("latch.csv");
+    let csv = "domain,domain_number,native,name,kind,message,fields\n\
+               latch,0x81,1,JAMMED,io,it failed,door:instance milliamps\n\
+               ,,2,BANK,io,it failed,source:code tries bank:instance\n";
+    std::fs::write(&path, csv).expect("a scratch file");
+    format!("--table={}", path.display())
+}
+
+pub(crate) fn latch(native: i32, instance: u16) -> Status {
+    Status::new(Domain::new(0x81), native).with_context_number(instance)
+}
+
+#[test]
+fn every_instance_is_named_in_text_json_and_groups() {
+    let table = latch_table("decode-instances");
+    let records = Vec::from_iter((0..=255).map(|door| Record::new(latch(1, door), 0, [900])));
+    for options in [&[][..], &["--group"]] {
+        let print = |format: &[&str]| lines(&[&[&*table], options, format].concat(), &records).0;
+        let (mut text, objects) = (print(&[]), print(&["--json"]));
+        text.retain(|line| line.contains("JAMMED"));
+        assert_eq!([text.len(), objects.len()], [records.len(); 2]);
+        let values = if options.is_empty() {
+            " milliamps=900"
+        } else {
+            ""
+        };
+        for (door, (line, object)) in text.iter().zip(objects).enumerate() {
+            assert!(
+                line.ends_with(&format!("latch:1 JAMMED door={door}{values}")),
+                "{line}"
+            );
+            let object: serde_json::Value = serde_json::from_str(&object).expect("JSON");
+            assert_eq!(object["code"], "latch:1 JAMMED");
+            assert_eq!(object["fields"]["door"], door);
+        }
+    }
+}
+
+#[test]
+fn an_instance_is_named_beside_any_cause_and_inside_one() {
+    let table = latch_table("decode-instance-causes");
+    let jammed = |door| Args::new([latch(1, door).place(), 1, 900]);
+    for (args, fields) in [
+        (
+            jammed(0),
+            " source=(latch:1 JAMMED door=0 milliamps=900) bank=3",
+        ),
+        (
+            jammed(9),
+            " source=(latch:1 JAMMED door=9 milliamps=900) bank=3",
+        ),
+        // C does not log the instance of a cause.
+        (
+            Args::new([]).with(0x81_i32).with(1),
+            " source=(latch:1 JAMMED) bank=3",
+        ),
+        (Args::new([0x82, 1, 900]), " source=(0x0082:1) bank=3 [900]"),
+        (Args::new([5]), " bank=3 [5]"),
+    ] {
+        let record = Record {
+            args,
+            ..Record::new(latch(2, 3), 0, [])
+        };
+        let (lines, _) = lines(&[&table], &[record]);
+        assert_eq!(lines[0].split("latch:2 BANK").nth(1), Some(fields));
+    }
+}
+
 #[test]
 fn devices_are_grouped_by_version_and_call_site() {
     let directory = directory("decode-group");

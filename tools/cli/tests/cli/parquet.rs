@@ -8,7 +8,7 @@ use derrno::{Domain, Status};
 use parquet::file::reader::{FileReader, SerializedFileReader};
 use parquet::record::Field;
 
-use crate::decode::{decode, push};
+use crate::decode::{decode, latch, latch_table, push};
 use crate::tool::{Running, derrno, directory, fails, prints};
 
 type Rows = Vec<Vec<(String, Option<String>)>>;
@@ -57,6 +57,25 @@ fn the_export_has_the_same_cells_as_csv() {
                 .map(|(name, cell)| (name.as_str(), cell.as_deref().unwrap_or("")));
             assert!(cells.eq(names.iter().zip(record)), "{record:?}");
         }
+    }
+}
+
+#[test]
+fn every_instance_can_be_joined_with_its_code() {
+    let table = latch_table("parquet-instances");
+    let cell = |rows: &Rows, column: &str| {
+        let found = rows[0].iter().find(|(name, _)| name == column);
+        found.expect("the column exists").1.clone()
+    };
+    let export = derrno(&["export", &table, "--format", "parquet", "latch"]).output();
+    let codes = read_bytes("latch.parquet", &export.expect("derrno starts").stdout);
+    for door in [0, 9] {
+        let mut capture = Vec::new();
+        push(&Record::new(latch(1, door), 0, []), &mut capture);
+        let output = decode(&[&table, "--parquet", "-"], &capture);
+        let rows = read_bytes("doors.parquet", &output.stdout);
+        assert_eq!(cell(&rows, "code"), cell(&codes, "code"));
+        assert_eq!(cell(&rows, "instance"), Some(door.to_string()));
     }
 }
 
@@ -116,7 +135,7 @@ fn a_fleet_becomes_one_table() {
     );
     let expected = "device=pump-1 time=1234 count=3 args=7 9 code=zookeeper:-112 SESSIONEXPIRED kind=session_expired \
                     advice=reconnect effect=maybe_applied severity=error lost=session boot=0 last_time=1234 last_boot=0 \
-                    sequence=0 dropped=0 missing=0 site=0 doubt=unknown facts=NULL version=NULL varied=0";
+                    sequence=0 dropped=0 missing=0 site=0 doubt=unknown facts=NULL version=NULL varied=0 instance=NULL";
     assert!(
         rows.iter().any(|cells| row(cells).join(" ") == expected),
         "{rows:?}"

@@ -25,6 +25,7 @@ use std::fmt;
 use cells::Cells;
 pub use cells::{printable, verdict};
 
+use crate::field::{Field, FieldType};
 use crate::model::{Definition, Domain, RowDecl};
 
 /// The maximum number of rows and aliases in a domain, which is limited by the 16-bit hash of the
@@ -135,6 +136,7 @@ fn parse(text: &[u8], builtin: bool) -> (Vec<Definition>, Vec<Problem>) {
     for definition in &mut domains {
         definition.rows.sort_by_key(|row| (row.native, row.context));
         check_rows(&definition.rows, &mut report);
+        check_instances(&definition.rows, &mut report);
     }
     if domains.is_empty() && problems.is_empty() {
         problems.push(Problem {
@@ -272,6 +274,26 @@ fn select_domain<'a>(
     });
     let last = domains.len() - 1;
     &mut domains[last]
+}
+
+/// Reports the contexts of codes that have an instance. Both are stored in the same byte, so a part
+/// would get the verdict of the context with its number.
+fn check_instances(sorted: &[RowDecl], report: &mut impl FnMut(usize, String)) {
+    let has_instance = |row: &RowDecl| {
+        let fields = Field::parse_all(row.details.fields).unwrap_or_default();
+        fields.iter().any(|field| field.ty == FieldType::Instance)
+    };
+    for rows in sorted.chunk_by(|a, b| a.native == b.native) {
+        if let Some(row) = rows.iter().find(|row| row.context != 0)
+            && rows.iter().any(has_instance)
+        {
+            let message = format!(
+                "`{}` has both an instance and a context; remove one, or use separate codes",
+                row.name
+            );
+            report(row.line, message);
+        }
+    }
 }
 
 /// Reports duplicate numbers and names among the sorted rows of a domain.
