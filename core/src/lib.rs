@@ -213,6 +213,30 @@ pub use convert::as_numbers;
 /// # }
 /// ```
 ///
+/// # Instances
+///
+/// The logger merges repeats of a code from one line, and keeps only the first values. To tell
+/// parts of one type apart, such as doors, mark the part's number `#[derrno(instance)]`. Each
+/// instance then has its own record, and takes its own slot in the journal.
+///
+/// ```
+/// # use derrno::{Context, ToStatus};
+/// #[derive(ToStatus)]
+/// #[derrno(domain = 0x81, name = "latch")]
+/// #[repr(u8)]
+/// enum LatchError {
+///     #[derrno(kind = IO)]
+///     Jammed { #[derrno(instance)] door: u8, milliamps: u16 } = 1, // door=9 milliamps=800
+/// }
+///
+/// let status = LatchError::Jammed { door: 9, milliamps: 800 }.status();
+/// assert_eq!(status.context().map_or(0, Context::number), 9);
+/// ```
+///
+/// The instance is stored as the [context](Status::context) of the status. It takes no argument,
+/// and changes neither the code nor the verdict. It is a compile error to mark a field that is not
+/// a `u8`, a skipped field, two fields of one variant, or the field of a transparent variant.
+///
 /// # Wrapping another error
 ///
 /// To pass an error up unchanged, mark its variant `#[derrno(transparent)]`. The variant has exactly

@@ -146,9 +146,16 @@ fn to_status(input: &DeriveInput, declaration: &Declaration) -> TokenStream {
         quote!(match self { #(#patterns => #inner::code(__error),)* })
     };
     let own_arm = |value| (!rows.is_empty()).then(|| quote!(_ => #value));
-    let own_status = own_arm(quote!(::derrno::Status::from_code(
-        ::derrno::ToStatus::code(self)
-    )));
+    let instances: Vec<_> = (rows.iter())
+        .filter_map(|row| fields::instance_pattern(&row.variant, &row.fields))
+        .collect();
+    let with_instance = (!instances.is_empty()).then(|| {
+        let others = (instances.len() < rows.len() + patterns.len()).then(|| quote!(_ => 0));
+        quote!(.with_context_number(match self { #(#instances => *__instance as u16,)* #others }))
+    });
+    let own_status = own_arm(quote!(
+        ::derrno::Status::from_code(::derrno::ToStatus::code(self)) #with_instance
+    ));
     let own_delay = own_arm(quote!(::core::option::Option::None));
     // A call would hide the domain of a wrapped `Status`, and so link every table.
     let always = (!patterns.is_empty()).then(|| quote!((always)));

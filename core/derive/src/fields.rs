@@ -20,18 +20,24 @@ enum Encoding {
         is_signed: bool,
     },
     Wrapped(Box<Type>),
+    /// The context of the status, instead of an argument.
+    Instance,
+}
+
+/// Returns the name of a type that is written as one identifier.
+fn type_name(ty: &Type) -> Option<String> {
+    match ty {
+        Type::Group(group) => type_name(&group.elem), // from a `macro_rules!`
+        Type::Path(path) => path.path.get_ident().map(Ident::to_string),
+        _ => None,
+    }
 }
 
 impl Encoding {
     /// The table is written before types are resolved, so integers are recognized by name. The
     /// compiler checks that any other type has a code.
     fn of(ty: &Type) -> Encoding {
-        let name = match ty {
-            Type::Group(group) => return Encoding::of(&group.elem), // from a `macro_rules!`
-            Type::Path(path) => path.path.get_ident().map(Ident::to_string),
-            _ => None,
-        };
-        match name.as_deref() {
+        match type_name(ty).as_deref() {
             Some("bool" | "u8" | "u16" | "u32" | "usize") => Encoding::Word,
             Some("i8" | "i16" | "i32" | "isize") => Encoding::Word,
             Some("u64") => Encoding::TwoWords { is_signed: false },
@@ -43,10 +49,23 @@ impl Encoding {
 
 impl Field {
     /// Describes the field at `index` in a variant that has `count` fields.
-    pub(crate) fn new(field: &syn::Field, index: usize, count: usize) -> Result<Field> {
-        let encoding = Encoding::of(&field.ty);
+    pub(crate) fn new(
+        field: &syn::Field,
+        index: usize,
+        count: usize,
+        is_instance: bool,
+    ) -> Result<Field> {
+        let encoding = match (is_instance, type_name(&field.ty).as_deref()) {
+            (false, _) => Encoding::of(&field.ty),
+            (true, Some("u8")) => Encoding::Instance,
+            (true, _) => {
+                let message = "an instance must have the type `u8`, written without an alias";
+                return Err(Error::new_spanned(&field.ty, message));
+            }
+        };
         let stem = match encoding {
             Encoding::Wrapped(_) => "source",
+            Encoding::Instance => "instance",
             _ => "value",
         };
         let (member, name) = match &field.ident {
@@ -65,6 +84,10 @@ impl Field {
             name,
             encoding,
         })
+    }
+
+    pub(crate) fn is_instance(&self) -> bool {
+        matches!(self.encoding, Encoding::Instance)
     }
 
     /// Returns the type of a wrapped error.
@@ -117,6 +140,7 @@ pub(crate) fn cell(fields: &[Field]) -> String {
         Encoding::TwoWords { is_signed: false } => format!("{name}:u64"),
         Encoding::TwoWords { is_signed: true } => format!("{name}:i64"),
         Encoding::Wrapped(_) => format!("{name}:code"),
+        Encoding::Instance => format!("{name}:instance"),
     };
     fields.iter().map(entry).collect::<Vec<_>>().join(" ")
 }
@@ -125,6 +149,7 @@ pub(crate) fn cell(fields: &[Field]) -> String {
 /// they do not fit in a record.
 pub(crate) fn words(variant: &Ident, fields: &[Field]) -> TokenStream {
     let sizes = fields.iter().map(|field| match &field.encoding {
+        Encoding::Instance => quote!(0),
         Encoding::Word => quote!(1),
         Encoding::TwoWords { .. } => quote!(2),
         Encoding::Wrapped(ty) => {
@@ -151,6 +176,7 @@ pub(crate) fn arm(variant: &Ident, fields: &[Field]) -> TokenStream {
     let mut args = quote!(__args);
     for (field, value) in fields.iter().zip(&values) {
         args = match &field.encoding {
+            Encoding::Instance => args,
             Encoding::Word => quote!(#args.with(*#value)),
             Encoding::TwoWords { .. } => {
                 quote!(#args.with(*#value as u32).with((*#value >> 32) as u32))
@@ -161,6 +187,12 @@ pub(crate) fn arm(variant: &Ident, fields: &[Field]) -> TokenStream {
         };
     }
     quote!(Self::#variant { #(#members: #values,)* .. } => #args,)
+}
+
+/// Generates the pattern that binds a variant's instance to `__instance`, if it has one.
+pub(crate) fn instance_pattern(variant: &Ident, fields: &[Field]) -> Option<TokenStream> {
+    let member = &fields.iter().find(|field| field.is_instance())?.member;
+    Some(quote!(Self::#variant { #member: __instance, .. }))
 }
 
 #[cfg(test)]

@@ -67,6 +67,13 @@ struct Keys {
     overrides: [Option<Ident>; OVERRIDES.len()],
 }
 
+/// The keys in the attributes of a field.
+#[derive(Default)]
+struct Marks {
+    is_skipped: bool,
+    is_instance: bool,
+}
+
 pub(crate) fn declaration(input: &DeriveInput) -> Result<Declaration> {
     let variants = match &input.data {
         Data::Enum(data) if !data.variants.is_empty() => &data.variants,
@@ -166,7 +173,13 @@ fn transparent_variant(variant: &Variant, keys: &Keys) -> Result<Transparent> {
     let (Some((member, field)), None) = (members.next(), members.next()) else {
         return error("it must have exactly one field, the error that it wraps");
     };
-    if fields(variant)?.is_empty() {
+    let marks = marks(field)?;
+    if marks.is_instance {
+        return error(
+            "it has the instance of the error that it wraps; mark a field of that error instead",
+        );
+    }
+    if marks.is_skipped {
         return error(
             "its field cannot be skipped; if that has no status, give the variant a `kind` instead",
         );
@@ -240,17 +253,31 @@ fn row(variant: &Variant, keys: Keys, default_origin: Option<&Ident>) -> Result<
     })
 }
 
+fn marks(field: &syn::Field) -> Result<Marks> {
+    let mut marks = Marks::default();
+    each_key(&field.attrs, |key, meta| match key {
+        "skip" => set_flag(&mut marks.is_skipped, meta),
+        "instance" => set_flag(&mut marks.is_instance, meta),
+        "transparent" => Err(meta.error(MISPLACED_TRANSPARENT)),
+        _ => Err(meta.error("unknown key; a field accepts only `skip` or `instance`")),
+    })?;
+    Ok(marks)
+}
+
 fn fields(variant: &Variant) -> Result<Vec<Field>> {
-    let mut fields = Vec::new();
+    let (mut fields, count) = (Vec::new(), variant.fields.len());
     for (index, field) in variant.fields.iter().enumerate() {
-        let mut is_skipped = false;
-        each_key(&field.attrs, |key, meta| match key {
-            "skip" => set_flag(&mut is_skipped, meta),
-            "transparent" => Err(meta.error(MISPLACED_TRANSPARENT)),
-            _ => Err(meta.error("unknown key; a field accepts only `skip`")),
-        })?;
-        if !is_skipped {
-            fields.push(Field::new(field, index, variant.fields.len())?);
+        let marks = marks(field)?;
+        if marks.is_instance && marks.is_skipped {
+            let message = "an instance cannot be skipped, and takes no argument; remove `skip`";
+            return Err(Error::new_spanned(field, message));
+        }
+        if marks.is_instance && fields.iter().any(Field::is_instance) {
+            let message = "a variant can have only one instance; combine the numbers in one `u8`";
+            return Err(Error::new_spanned(field, message));
+        }
+        if !marks.is_skipped {
+            fields.push(Field::new(field, index, count, marks.is_instance)?);
         }
     }
     Ok(fields)
@@ -443,6 +470,22 @@ mod tests {
             (
                 "#[derrno(kind = IO)] A { \u{e9}tat: u8 } = 1",
                 "must be ASCII",
+            ),
+            ("A(#[derrno(instance, skip)] u8)", "cannot be skipped"),
+            (
+                "A(#[derrno(skip)] #[derrno(instance)] u8)",
+                "cannot be skipped",
+            ),
+            (
+                "A(#[derrno(instance)] u8, #[derrno(instance)] u8)",
+                "only one instance",
+            ),
+            ("A(#[derrno(instance)] u16)", "the type `u8`"),
+            ("A(#[derrno(instance)] i8)", "the type `u8`"),
+            ("A(#[derrno(instance)] Door)", "the type `u8`"),
+            (
+                "#[derrno(transparent)] A(#[derrno(instance)] E)",
+                "the instance of the error that it wraps",
             ),
             ("A(E)", "or `#[derrno(transparent)]`"),
             ("#[derrno(transparent)] A", "exactly one field"),

@@ -88,8 +88,9 @@ pub trait ToStatus {
     ///
     /// **Do not pass the status up in place of the error.** It drops:
     ///
-    /// - the fields of a derived error. If you log the status with further arguments, or as a field
-    ///   that other fields follow, `derrno decode` prints those under the dropped fields' names;
+    /// - the fields of a derived error, except its instance. If you log the status with further
+    ///   arguments, or as a field that other fields follow, `derrno decode` prints those under the
+    ///   dropped fields' names;
     /// - the verdict of a custom code, including its severity. [`Status::verdict`] reports the code
     ///   as unlisted, unless its table is registered (`Table::register`, feature `custom`);
     /// - any doubt that the code does not have by itself, such as that of an `io::Error`;

@@ -150,3 +150,30 @@ fn a_mixed_enum_has_rows_only_for_its_own_codes() {
             .eq(["Stopped"])
     );
 }
+
+#[derive(ToStatus)]
+#[derrno(domain = 0xe2, name = "latch")]
+#[repr(u8)]
+enum LatchError {
+    #[derrno(kind = BUSY)]
+    Jammed(u64, #[derrno(instance)] u8, u64) = 1,
+    #[derrno(kind = IO)]
+    Unpowered(u8) = 2,
+}
+
+#[test]
+fn an_instance_travels_with_the_status_and_takes_no_argument() {
+    let domains = csv::read("latch.csv", LatchError::CSV.as_bytes()).expect("a valid table");
+    let table = custom::table(&domains[0]);
+    for door in 0..=u8::MAX {
+        let error = LatchError::Jammed(7, door, 9);
+        let (code, _, fields) = meaning(&error);
+        assert_eq!(code, Code::new(LatchError::DOMAIN, 1));
+        assert_eq!(*fields, [7, 0, 9, 0]);
+        assert_eq!(error.status().context_number(), u16::from(door));
+        assert_eq!(error.verdict().effect(), Effect::NOT_APPLIED);
+        assert_eq!(table.verdict_in(1, door.into()), error.verdict());
+        assert_passes_up(&error);
+        assert_eq!(LatchError::Unpowered(door).status().context(), None);
+    }
+}

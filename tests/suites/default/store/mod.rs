@@ -10,7 +10,7 @@ use std::cell::Cell;
 
 use derrno::codes::boot;
 use derrno::log::{Args, Arrival, Journal, Record, ResetReason, Store, StoreError, Tracker, dump};
-use derrno::{Domain, Severity, Status};
+use derrno::{Domain, Severity, Status, ToStatus};
 use derrno_tests::block;
 use derrno_tests::random::Random;
 
@@ -185,6 +185,43 @@ fn crashes_at_ever_changing_addresses_leave_room_for_other_records() {
     for device in &Device::all(SMALL) {
         let records = crash_loop(device, 1000);
         assert_eq!(records.last().unwrap().site, 999);
+    }
+}
+
+#[derive(ToStatus)]
+#[derrno(domain = 0xe3, name = "battery")]
+#[repr(u8)]
+enum BatteryError {
+    #[derrno(kind = IO)]
+    CellLow(#[derrno(instance)] u8) = 1,
+}
+
+#[test]
+fn instances_keep_their_counts_and_values_across_compactions() {
+    const ROUNDS: u32 = 200;
+    // There are more cells than slots, and their numbers differ in each bit.
+    const CELLS: [u8; 10] = [0, 1, 2, 4, 8, 16, 32, 64, 128, 255];
+    let low = |cell| BatteryError::CellLow(cell).status();
+    for device in &Device::all(TYPICAL) {
+        let journal = boot(device);
+        let mut store = device.open(&journal).unwrap();
+        for _ in 0..ROUNDS {
+            for cells in CELLS.chunks(SLOTS) {
+                for &cell in cells {
+                    let args = Args::new([cell.into()]);
+                    journal.log(low(cell), Severity::ERROR, 0x0800_4321, args);
+                }
+                store.save().unwrap();
+            }
+        }
+        assert!(most_erases(device) > 1, "the store was not compacted");
+        let records = upload(device);
+        for cell in CELLS {
+            assert_eq!(count(&records, low(cell)), ROUNDS, "{:?}", device.kind);
+            for record in records.iter().filter(|record| record.status == low(cell)) {
+                assert_eq!((record.args, record.varied), (Args::new([cell.into()]), 0));
+            }
+        }
     }
 }
 
