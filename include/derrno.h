@@ -268,7 +268,8 @@ struct derrno_status {
     // derrno_domain() returns.
     uint8_t table_domain;
     // Set by the adapters, or by derrno_with_context(). 0 means no context. JetStream and Fauna
-    // store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET.
+    // store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET. A custom code can hold its instance
+    // here instead; see derrno_with_instance().
     uint8_t context;
     // Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
     uint16_t facts;
@@ -530,6 +531,17 @@ static inline struct derrno_status derrno_with_context(struct derrno_status stat
     const bool belongs = context.domain == status.table_domain;
     status.table_domain = belongs ? status.table_domain : 0;
     status.context = belongs ? context.number : 0;
+    return status;
+}
+
+// Returns a copy of a custom status that says which of several like parts failed, such as a cell.
+// The log keeps each instance in its own record. A built-in status is returned unchanged.
+//
+// The instance replaces `status.context`, from which you can read it back. Name it in the `fields`
+// of the code's table, as in `cell:instance`; such a code cannot have rows for contexts.
+static inline struct derrno_status derrno_with_instance(struct derrno_status status,
+                                                        uint8_t instance) {
+    if (status.table_domain >= DERRNO_DOMAIN_FIRST_CUSTOM) status.context = instance;
     return status;
 }
 

@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_37db53b189f3
+#ifndef DERRNO_COPY_d6b25037026b
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 

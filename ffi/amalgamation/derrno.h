@@ -43,53 +43,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_37db53b189f3
+#if defined DERRNO_H && !defined DERRNO_COPY_d6b25037026b
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_37db53b189f3
+#define DERRNO_COPY_d6b25037026b
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_37db53b189f3
-#define derrno_sqlite_classify derrno_sqlite_classify_37db53b189f3
-#define derrno_raft_classify derrno_raft_classify_37db53b189f3
-#define derrno_from_dqlite_node derrno_from_dqlite_node_37db53b189f3
-#define derrno_from_dqlite_client derrno_from_dqlite_client_37db53b189f3
-#define derrno_ok derrno_ok_37db53b189f3
-#define derrno_no_response derrno_no_response_37db53b189f3
-#define derrno_with_text derrno_with_text_37db53b189f3
-#define derrno_classify derrno_classify_37db53b189f3
-#define derrno_lost_includes derrno_lost_includes_37db53b189f3
-#define derrno_may_retry derrno_may_retry_37db53b189f3
-#define derrno_domain derrno_domain_37db53b189f3
-#define derrno_is derrno_is_37db53b189f3
-#define derrno_version derrno_version_37db53b189f3
-#define derrno_domain_name derrno_domain_name_37db53b189f3
-#define derrno_kind_name derrno_kind_name_37db53b189f3
-#define derrno_advice_name derrno_advice_name_37db53b189f3
-#define derrno_effect_name derrno_effect_name_37db53b189f3
-#define derrno_severity_name derrno_severity_name_37db53b189f3
-#define derrno_origin_name derrno_origin_name_37db53b189f3
-#define derrno_lost_name derrno_lost_name_37db53b189f3
-#define derrno_name derrno_name_37db53b189f3
-#define derrno_format derrno_format_37db53b189f3
-#define derrno_doubt_message derrno_doubt_message_37db53b189f3
-#define derrno_request_init derrno_request_init_37db53b189f3
-#define derrno_request_outcome derrno_request_outcome_37db53b189f3
-#define derrno_request_doubt derrno_request_doubt_37db53b189f3
-#define derrno_request_stop_reason derrno_request_stop_reason_37db53b189f3
-#define derrno_request_attempts derrno_request_attempts_37db53b189f3
-#define derrno_request_lost derrno_request_lost_37db53b189f3
-#define derrno_request_lost_leader derrno_request_lost_leader_37db53b189f3
-#define derrno_request_missing_facts derrno_request_missing_facts_37db53b189f3
-#define derrno_request_poll derrno_request_poll_37db53b189f3
-#define derrno_request_report_success derrno_request_report_success_37db53b189f3
-#define derrno_request_report_failure derrno_request_report_failure_37db53b189f3
-#define derrno_request_report_verification derrno_request_report_verification_37db53b189f3
-#define derrno_request_report_misuse derrno_request_report_misuse_37db53b189f3
-#define derrno_request_cancel derrno_request_cancel_37db53b189f3
+#define derrno_dqlite_classify derrno_dqlite_classify_d6b25037026b
+#define derrno_sqlite_classify derrno_sqlite_classify_d6b25037026b
+#define derrno_raft_classify derrno_raft_classify_d6b25037026b
+#define derrno_from_dqlite_node derrno_from_dqlite_node_d6b25037026b
+#define derrno_from_dqlite_client derrno_from_dqlite_client_d6b25037026b
+#define derrno_ok derrno_ok_d6b25037026b
+#define derrno_no_response derrno_no_response_d6b25037026b
+#define derrno_with_text derrno_with_text_d6b25037026b
+#define derrno_classify derrno_classify_d6b25037026b
+#define derrno_lost_includes derrno_lost_includes_d6b25037026b
+#define derrno_may_retry derrno_may_retry_d6b25037026b
+#define derrno_domain derrno_domain_d6b25037026b
+#define derrno_is derrno_is_d6b25037026b
+#define derrno_version derrno_version_d6b25037026b
+#define derrno_domain_name derrno_domain_name_d6b25037026b
+#define derrno_kind_name derrno_kind_name_d6b25037026b
+#define derrno_advice_name derrno_advice_name_d6b25037026b
+#define derrno_effect_name derrno_effect_name_d6b25037026b
+#define derrno_severity_name derrno_severity_name_d6b25037026b
+#define derrno_origin_name derrno_origin_name_d6b25037026b
+#define derrno_lost_name derrno_lost_name_d6b25037026b
+#define derrno_name derrno_name_d6b25037026b
+#define derrno_format derrno_format_d6b25037026b
+#define derrno_doubt_message derrno_doubt_message_d6b25037026b
+#define derrno_request_init derrno_request_init_d6b25037026b
+#define derrno_request_outcome derrno_request_outcome_d6b25037026b
+#define derrno_request_doubt derrno_request_doubt_d6b25037026b
+#define derrno_request_stop_reason derrno_request_stop_reason_d6b25037026b
+#define derrno_request_attempts derrno_request_attempts_d6b25037026b
+#define derrno_request_lost derrno_request_lost_d6b25037026b
+#define derrno_request_lost_leader derrno_request_lost_leader_d6b25037026b
+#define derrno_request_missing_facts derrno_request_missing_facts_d6b25037026b
+#define derrno_request_poll derrno_request_poll_d6b25037026b
+#define derrno_request_report_success derrno_request_report_success_d6b25037026b
+#define derrno_request_report_failure derrno_request_report_failure_d6b25037026b
+#define derrno_request_report_verification derrno_request_report_verification_d6b25037026b
+#define derrno_request_report_misuse derrno_request_report_misuse_d6b25037026b
+#define derrno_request_cancel derrno_request_cancel_d6b25037026b
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -283,7 +283,8 @@ struct derrno_status {
     // derrno_domain() returns.
     uint8_t table_domain;
     // Set by the adapters, or by derrno_with_context(). 0 means no context. JetStream and Fauna
-    // store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET.
+    // store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET. A custom code can hold its instance
+    // here instead; see derrno_with_instance().
     uint8_t context;
     // Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
     uint16_t facts;
@@ -446,6 +447,17 @@ static inline struct derrno_status derrno_with_context(struct derrno_status stat
     const bool belongs = context.domain == status.table_domain;
     status.table_domain = belongs ? status.table_domain : 0;
     status.context = belongs ? context.number : 0;
+    return status;
+}
+
+// Returns a copy of a custom status that says which of several like parts failed, such as a cell.
+// The log keeps each instance in its own record. A built-in status is returned unchanged.
+//
+// The instance replaces `status.context`, from which you can read it back. Name it in the `fields`
+// of the code's table, as in `cell:instance`; such a code cannot have rows for contexts.
+static inline struct derrno_status derrno_with_instance(struct derrno_status status,
+                                                        uint8_t instance) {
+    if (status.table_domain >= DERRNO_DOMAIN_FIRST_CUSTOM) status.context = instance;
     return status;
 }
 
@@ -863,11 +875,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_37db53b189f3(rv, failure_code, message) \
+#define derrno_from_dqlite_client_d6b25037026b(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_37db53b189f3)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_d6b25037026b)(derrno_rv_, failure_code, message); \
     })
 #endif
 

@@ -41,7 +41,8 @@ pub struct derrno_status {
     /// derrno_domain() returns.
     pub table_domain: u8,
     /// Set by the adapters, or by derrno_with_context(). 0 means no context. JetStream and Fauna
-    /// store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET.
+    /// store an HTTP status minus DERRNO_HTTP_STATUS_OFFSET. A custom code can hold its instance
+    /// here instead; see derrno_with_instance().
     pub context: u8,
     /// Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
     pub facts: u16,

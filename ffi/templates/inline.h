@@ -69,6 +69,17 @@ static inline struct derrno_status derrno_with_context(struct derrno_status stat
     return status;
 }
 
+// Returns a copy of a custom status that says which of several like parts failed, such as a cell.
+// The log keeps each instance in its own record. A built-in status is returned unchanged.
+//
+// The instance replaces `status.context`, from which you can read it back. Name it in the `fields`
+// of the code's table, as in `cell:instance`; such a code cannot have rows for contexts.
+static inline struct derrno_status derrno_with_instance(struct derrno_status status,
+                                                        uint8_t instance) {
+    if (status.table_domain >= DERRNO_DOMAIN_FIRST_CUSTOM) status.context = instance;
+    return status;
+}
+
 // Returns the context of a domain whose number follows the `@` in a formatted status. That is a
 // number from 1 to 255 or, for JetStream and Fauna, one from 1 to 55 or an HTTP status from 400 to
 // 599. Any other number results in no context. Programs rarely need this: adapters set the context,

@@ -62,6 +62,8 @@ struct derrno_text_frame {
 // severity is evicted. If the new event's severity is lower still, the new event is discarded
 // instead. The next frame reports how many events were discarded.
 //
+// To keep parts of one type apart, such as cells, use derrno_with_instance().
+//
 // Call sites are recorded on 32-bit targets with GCC and Clang. Elsewhere, all events with the same
 // code are merged.
 #define DERRNO_LOG(...) DERRNO_LOG_SELECT_(__VA_ARGS__)
