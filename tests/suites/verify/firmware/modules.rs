@@ -15,16 +15,19 @@ fn every_error_of_a_nested_enum_arrives_with_its_own_values() {
     let program = as_recommended(board, "modules");
     let log = decoded(&program, &board.run(&program).serial);
     let errors = [
-        "TooCold celsius=-4 [1]",
-        "Stuck position=40 [2]",
-        "fatal   valve:2 Leak version 7 liters=900 [3]",
-        "ENETDOWN) [4]",
-        "ETIMEDOUT) [5]",
+        "TooCold zone=0 celsius=-4 at",
+        "Stuck zone=1 position=40 at",
+        "Stuck zone=2 position=75 at",
+        "fatal   valve:2 Leak version 7 zone=3 liters=900 in",
+        "ENETDOWN) at",
+        "ETIMEDOUT) at",
     ];
     assert_in_order(&log, &errors);
 
     let without_sites: String = (log.lines())
-        .filter_map(|line| Some(format!("{}\n", &line[..=line.find(']')?])))
+        .filter(|line| !line.contains(" from "))
+        .filter_map(|line| line.split_once(" at ")?.0.split(" in ").next())
+        .flat_map(|line| [line, "\n"])
         .collect();
     let shown = format!("```text\n{without_sites}```\n");
     block::check("docs/FIRMWARE.md", "modules", &shown, str::eq);

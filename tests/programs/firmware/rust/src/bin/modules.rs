@@ -16,9 +16,17 @@ mod valve {
     #[repr(u8)]
     pub enum Error {
         #[derrno(kind = IO)]
-        Stuck { position: u8 } = 1,
+        Stuck {
+            #[derrno(instance)]
+            zone: u8,
+            position: u8,
+        } = 1,
         #[derrno(kind = IO, severity = FATAL)]
-        Leak { liters: u32 } = 2,
+        Leak {
+            #[derrno(instance)]
+            zone: u8,
+            liters: u32,
+        } = 2,
     }
 }
 
@@ -28,7 +36,11 @@ mod watering {
     #[repr(u8)]
     pub enum Error {
         #[derrno(kind = FAILED_PRECONDITION)]
-        TooCold { celsius: i8 } = 1,
+        TooCold {
+            #[derrno(instance)]
+            zone: u8,
+            celsius: i8,
+        } = 1,
         #[derrno(transparent)]
         Valve(crate::valve::Error),
     }
@@ -60,20 +72,22 @@ fn serve(zone: u8) -> Result<(), AppError> {
 }
 
 fn serve_all_zones() {
-    for zone in 1..=6 {
+    for zone in 0..6 {
         if let Err(error) = serve(zone) {
-            derrno::log!(error, zone);
+            derrno::log!(error);
         }
     }
 }
 
 fn water(zone: u8) -> Result<(), watering::Error> {
-    match zone {
-        1 => Err(watering::Error::TooCold { celsius: -4 }),
-        2 => Err(watering::Error::Valve(valve::Error::Stuck { position: 40 })),
-        3 => Err(watering::Error::Valve(valve::Error::Leak { liters: 900 })),
-        _ => Ok(()),
-    }
+    let error = match zone {
+        0 => return Err(watering::Error::TooCold { zone, celsius: -4 }),
+        1 => valve::Error::Stuck { zone, position: 40 },
+        2 => valve::Error::Stuck { zone, position: 75 },
+        3 => valve::Error::Leak { zone, liters: 900 },
+        _ => return Ok(()),
+    };
+    Err(watering::Error::Valve(error))
 }
 
 fn upload(zone: u8) -> Result<(), cloud::Error> {
