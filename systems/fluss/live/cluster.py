@@ -5,6 +5,7 @@ import functools
 import json
 import logging
 import pathlib
+import re
 import socket
 
 import jvm
@@ -224,16 +225,36 @@ class Fluss:
         directory = self.directory / f"data-{self.tablets.index(node)}"
         return list(directory.glob(f"*/*-{self.table_id(table)}/log-0/*.log"))
 
+    def logged_in_sync_set(self, node, table):
+        """Returns the in-sync set that a leader last proposed or adopted, according to its log, or
+        all replicas if it has changed nothing since its election.
+        """
+        change = r"(?:Shrink ISR From .*|ISR updated) to (\[.*?\])"
+        log = node.log.read_text(errors="replace")
+        of_table = f".*tableId={self.table_id(table)},"
+        current_term = re.split("becomes leader" + of_table, log)[-1]
+        sets = re.findall(change + of_table, current_term)
+        return json.loads(sets[-1]) if sets else range(len(self.tablets))
+
     def replicas(self, table):
         """Waits until all replicas are in sync. Returns the leader, followed by the other
         replicas in election order.
+
+        Before a write that is sent only once, call this after a successful write with acks=all.
+        Fluss 0.9.1 treats a follower that has not fetched yet as lagging, so a new table's in-sync
+        set can shrink at once. The leader accepts writes while that change is on its way to
+        ZooKeeper, so only its log shows that it is about to reject them.
         """
 
         # A race in Replica.maybeShrinkIsr can drop a new leader from the in-sync set.
+        def is_complete(leader, members):
+            return len({leader, *members} - {-1}) == len(self.tablets)
+
         def in_sync():
             return (
                 (bucket := self.bucket(table))
-                and len({bucket["leader"], *bucket["isr"]} - {-1}) == len(self.tablets)
+                and is_complete(leader := bucket["leader"], bucket["isr"])
+                and is_complete(leader, self.logged_in_sync_set(self.tablets[leader], table))
                 and bucket
             )
 

@@ -66,6 +66,7 @@ def log_table(stage):
     leader, *_ = stage.create(table := "fluss.raw")
     table_id, (value, batch) = stage.fluss.table_id(table), new_batch(stage)
     stage.read(table)
+    stage.fluss.replicas(table)
     codes = [
         first_item(
             "a batch with a wrong checksum",
@@ -84,6 +85,7 @@ def log_table(stage):
     stored = stage.read(table)
     for code in codes:
         scenario.effect_seen(code, value in stored)
+    stage.fluss.replicas(table)
     produce(leader.port, table_id, batch)
     assert stage.read(table)[value] == 1, "the unmodified batch is valid"
 

@@ -149,6 +149,7 @@ def writes(stage):
     stage.written("acks=2", "shop.log", stage.append("acks", "shop.log")())
 
     stage.python.do("main", "upsert", "shop.keys", 1, "kept")
+    stage.fluss.replicas("shop.keys")
     for client in stage.clients:
         client.connect("once", stage.fluss.bootstrap, retries=0, idempotent=False)
     by = stage.python, stage.java
