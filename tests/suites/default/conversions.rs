@@ -1,7 +1,9 @@
 //! A conversion to errno, HTTP or gRPC never hides a possible write, and changes nothing else.
 
+use std::time::Duration;
+
 use derrno::codes::{errno, grpc, http};
-use derrno::{Code, Domain, Effect, Facts, Kind, Status, Verdict};
+use derrno::{Code, Domain, Effect, Facts, Kind, Operation, Status, Verdict};
 use derrno_tests::catalog::rows;
 
 /// Checks a conversion against the table of the system that it converts to.
@@ -49,6 +51,30 @@ fn every_custom_verdict_keeps_its_doubt() {
     for kind in (0..=u8::MAX).map(Kind::from_number) {
         for effect in Effect::ALL {
             check_verdict(Verdict::from_kind(kind).with_effect(*effect));
+        }
+    }
+}
+
+/// Follows the rule for Rust in docs/TAXONOMY.md.
+#[test]
+fn the_error_of_a_loop_converts_to_a_specific_code_only_if_nothing_was_written() {
+    const GENERIC: (i32, u16, i32) = (errno::EIO.native(), 500, grpc::UNKNOWN.native());
+    for row in rows() {
+        for operation in [Operation::READ, Operation::SINGLE_WRITE] {
+            let attempt = || Err::<(), _>(row.status());
+            let error = derrno::retry(Duration::ZERO, operation, attempt).unwrap_err();
+            let failure = error.status.filter(|it| !error.in_doubt() && !it.is_ok());
+            let codes = failure.map_or(GENERIC, |status| {
+                let status = status.with_facts(Facts::NOT_SENT);
+                let verdict = status.verdict();
+                (status.to_errno(), verdict.to_http(), verdict.to_grpc())
+            });
+            assert!(codes.0 > 0 && codes.1 >= 400 && codes.2 > 0, "{row:?}");
+            if row.verdict().effect() == Effect::NOT_APPLIED {
+                assert_eq!(codes.0, i32::from(row.errno().number()), "{row:?}");
+            } else if operation != Operation::READ {
+                assert_eq!(codes, GENERIC, "{row:?}");
+            }
         }
     }
 }
