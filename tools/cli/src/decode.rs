@@ -80,7 +80,7 @@ pub(crate) struct Decode {
     /// Set the baud rate of the serial device; by default it is left unchanged
     #[arg(long)]
     baud: Option<u32>,
-    /// Group the crashes and errors of many devices by firmware version and call site
+    /// Group the crashes and errors of many devices by firmware version, call site and instance
     ///
     /// Each input file is the log of one device and is named after that device. A group is marked
     /// `new` if no lower version in the input has the same code in the same function.
