@@ -1,4 +1,4 @@
-//! `--group`: counts the crashes and errors of many devices by firmware version and call site.
+//! `--group`: counts the crashes and errors of many devices by version, call site and instance.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
