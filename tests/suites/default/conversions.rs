@@ -60,12 +60,17 @@ fn every_custom_verdict_keeps_its_doubt() {
 fn the_error_of_a_loop_converts_to_a_specific_code_only_if_nothing_was_written() {
     const GENERIC: (i32, u16, i32) = (errno::EIO.native(), 500, grpc::UNKNOWN.native());
     for row in rows() {
-        for operation in [Operation::READ, Operation::SINGLE_WRITE] {
-            let attempt = || Err::<(), _>(row.status());
+        for (operation, own_facts, added) in [
+            (Operation::SINGLE_WRITE, Facts::NONE, Facts::NOT_SENT),
+            (Operation::READ, Facts::NONE, Facts::READ),
+            // The error of `read_exact` has this fact, which `NOT_SENT` does not override.
+            (Operation::READ, Facts::SEVERAL_STEPS, Facts::READ),
+        ] {
+            let attempt = || Err::<(), _>(row.status().with_facts(own_facts));
             let error = derrno::retry(Duration::ZERO, operation, attempt).unwrap_err();
             let failure = error.status.filter(|it| !error.in_doubt() && !it.is_ok());
             let codes = failure.map_or(GENERIC, |status| {
-                let status = status.with_facts(Facts::NOT_SENT);
+                let status = status.with_facts(added);
                 let verdict = status.verdict();
                 (status.to_errno(), verdict.to_http(), verdict.to_grpc())
             });
