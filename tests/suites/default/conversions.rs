@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use derrno::codes::{errno, grpc, http};
+use derrno::codes::{errno, grpc, http, zookeeper};
 use derrno::{Code, Domain, Effect, Facts, Kind, Operation, Status, Verdict};
 use derrno_tests::catalog::rows;
 
@@ -52,6 +52,16 @@ fn every_custom_verdict_keeps_its_doubt() {
         for effect in Effect::ALL {
             check_verdict(Verdict::from_kind(kind).with_effect(*effect));
         }
+    }
+}
+
+/// A client would take 410 Gone to mean that its own resource no longer exists.
+#[test]
+fn an_expired_session_converts_to_service_unavailable() {
+    for facts in [Facts::NONE, Facts::NOT_SENT, Facts::READ] {
+        let status = Status::from_code(zookeeper::SESSIONEXPIRED).with_facts(facts);
+        let converted = i32::from(status.verdict().to_http());
+        assert_eq!(converted, http::SERVICE_UNAVAILABLE.native(), "{status}");
     }
 }
 
