@@ -92,3 +92,10 @@ fn a_context_cannot_be_mistaken_for_a_code() {
         &positional.replace('@', "5")
     ));
 }
+
+#[test]
+fn the_opening_comment_of_the_header_has_no_vendoring_markers() {
+    let header = read("include/derrno.h");
+    let (opening, _) = header.split_once("#ifndef DERRNO_H").expect("a guard");
+    assert!(!opening.contains("// vendor:"), "{opening}");
+}
