@@ -291,7 +291,8 @@ inline ::derrno_status from_system(int value) noexcept {
 } // namespace detail
 
 // Converts a status, including its context and facts, to an error_code. A category is allocated the
-// first time that each combination of domain, context and facts is used.
+// first time that each combination of domain, context and facts is used. The error_code's
+// message() describes the code, and not the outcome of a request.
 inline std::error_code make_error_code(::derrno_status status) {
     return {status.native, detail::std_category::get(status)};
 }
@@ -318,7 +319,8 @@ inline std::error_condition make_error_condition(kind value) noexcept {
 }
 
 // An exception that carries a status. what() has the output of derrno_format(), the message, and
-// the reasons for doubt if they are known.
+// the reasons for doubt if they are known. For a status in doubt that has fact::resent, it states
+// the doubt first, and limits the message to the last attempt.
 class DERRNO_VISIBLE_ error : public std::system_error {
 public:
     explicit error(::derrno_status failure)
@@ -330,8 +332,14 @@ private:
     static std::string describe(::derrno_status failure) {
         std::string text(::derrno_format(nullptr, 0, failure) + 1, '\0');
         text.resize(::derrno_format(&text[0], text.size(), failure));
-        text.append(": ").append(::derrno_message(failure));
         const verdict classified = classify(failure);
+        if (classified.in_doubt() && ::derrno_has_facts(failure, DERRNO_FACT_RESENT)) {
+            // The message and the reasons for doubt may both say that nothing was written.
+            text.append(": the request is in doubt and may have been applied; verify it before "
+                        "retrying. On the last attempt, ");
+            return text.append(::derrno_message(failure));
+        }
+        text.append(": ").append(::derrno_message(failure));
         if (classified.doubt() != doubt::none && classified.doubt() != doubt::unknown) {
             text.append(". ").append(classified.doubt_message());
         }

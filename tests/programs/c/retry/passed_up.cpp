@@ -106,6 +106,24 @@ static void check_real_loops() {
                  DERRNO_IN_DOUBT);
 }
 
+// A row's message may say that nothing was written, so it must not speak for the request.
+static void check_text_in_doubt(derrno_status last) {
+    derrno_result result{};
+    result.outcome = DERRNO_IN_DOUBT;
+    for (uint32_t facts : {0u, DERRNO_FACT_NOT_SENT}) {
+        result.status = derrno_with_facts(last, facts);
+        const derrno_status status = derrno_result_status(result);
+        const std::string text = derrno::error(status).what();
+        const size_t message = text.rfind(derrno_message(status));
+        CHECK(message != std::string::npos && text.substr(message) == derrno_message(status));
+        CHECK(text.find("in doubt") < message && text.find("last attempt") < message);
+    }
+    result.outcome = DERRNO_FAILED;
+    const derrno_status failed = derrno_result_status(result);
+    const std::string text = derrno::error(failed).what();
+    CHECK(text.find("in doubt") >= text.rfind(derrno_message(failed)));
+}
+
 int main() {
     check_real_loops();
     int rows = 0;
@@ -114,6 +132,7 @@ int main() {
         derrno_row row;
         for (size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++, rows++) {
             check_all_outcomes_and_facts(row.status);
+            if (!failures) check_text_in_doubt(row.status);
         }
     }
     CHECK(rows > 3000);
