@@ -359,7 +359,7 @@ struct derrno_status derrno_no_response(void);
 const char *derrno_name(struct derrno_status status);
 
 // Returns a message that says what happened and what to do. An unlisted code gets a generic
-// message.
+// message. It describes the code, and not the outcome of a request.
 const char *derrno_message(struct derrno_status status);
 
 // Returns one sentence that says why a write is in doubt, or "" if it is not. For example:

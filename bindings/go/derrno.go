@@ -143,6 +143,7 @@ func newStatus(v Verdict, table Domain, native int32, context uint16) Status {
 }
 
 // Message says what happened and what to do. It is empty for nil and for a [KindError].
+// It describes the code, and not the outcome of a request.
 func (s Status) Message() string {
 	if _, row := lookup(s.table, s.Native, s.context); row != nil {
 		return row.Message

@@ -18,7 +18,7 @@ pub extern "C" fn derrno_name(status: derrno_status) -> *const c_char {
 }
 
 /// Returns a message that says what happened and what to do. An unlisted code gets a generic
-/// message.
+/// message. It describes the code, and not the outcome of a request.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_message(status: derrno_status) -> *const c_char {
     const UNLISTED: &str =

@@ -144,7 +144,9 @@ class Status:
         """The system's own name for the code, or "" for an unlisted code."""
     @property
     def message(self) -> str:
-        """What happened and what to do. An unlisted code has a generic message."""
+        """What happened and what to do. An unlisted code has a generic message.
+        It describes the code, and not the outcome of a request.
+        """
     @property
     def evidence(self) -> str:
         """The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if

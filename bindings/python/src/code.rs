@@ -320,6 +320,7 @@ impl PyStatus {
     }
 
     /// What happened and what to do. An unlisted code has a generic message.
+    /// It describes the code, and not the outcome of a request.
     #[getter]
     fn message(&self) -> &'static str {
         self.status.message().unwrap_or(

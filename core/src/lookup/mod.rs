@@ -436,7 +436,7 @@ impl Status {
     }
 
     /// Returns a one-sentence message that describes what happened and what to do, or `None` if the
-    /// code is unlisted.
+    /// code is unlisted. It describes the code, and not the outcome of a request.
     #[inline]
     #[must_use]
     pub fn message(self) -> Option<&'static str> {

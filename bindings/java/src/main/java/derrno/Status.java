@@ -75,7 +75,8 @@ public final class Status {
     }
 
     /**
-     * Returns what happened and what to do.
+     * Returns what happened and what to do. It describes the code, and not the outcome of a
+     * request.
      *
      * @return a sentence, whose wording may change
      */
