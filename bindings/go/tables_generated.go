@@ -285,7 +285,7 @@ var errnoTable = &table.Domain{
 		{Native: 1030, Context: 0, Verdict: 0x79707, Name: "ERPCMISMATCH", Message: "the RPC versions do not match; use the same version on both sides"},
 		{Native: 1031, Context: 0, Verdict: 0x79607, Name: "ERREMOTE", Message: "the object is remote (SunOS); access it on the host where it resides"},
 		{Native: 1032, Context: 0, Verdict: 0x79707, Name: "ESHLIBVERS", Message: "the shared library version does not match; install the required version"},
-		{Native: 1100, Context: 0, Verdict: 0x32641b, Name: "NO_RESPONSE", Message: "the request was sent but no response arrived, so it may have been applied; reconnect, and verify any write before retrying"},
+		{Native: 1100, Context: 0, Verdict: 0x32641b, Name: "NO_RESPONSE", Message: "no response arrived; reconnect, and verify any write before retrying"},
 		{Native: 1101, Context: 0, Verdict: 0x6621d, Name: "CALLER_TIMEOUT", Message: "the caller's own timeout expired, but the request may still complete; verify any write before retrying"},
 		{Native: 10091, Context: 0, Verdict: 0x7621a, Name: "WSASYSNOTREADY", Message: "the Windows network subsystem is not ready; wait, and verify any write before retrying"},
 		{Native: 10092, Context: 0, Verdict: 0x79707, Name: "WSAVERNOTSUPPORTED", Message: "this Winsock version is not supported; request version 2.2"},

@@ -416,7 +416,7 @@ pub const ERPCMISMATCH: Code = Code::new(DOMAIN, 1030);
 pub const ERREMOTE: Code = Code::new(DOMAIN, 1031);
 /// `ESHLIBVERS`: the shared library version does not match; install the required version.
 pub const ESHLIBVERS: Code = Code::new(DOMAIN, 1032);
-/// `NO_RESPONSE`: the request was sent but no response arrived, so it may have been applied; reconnect, and verify any write before retrying.
+/// `NO_RESPONSE`: no response arrived; reconnect, and verify any write before retrying.
 pub const NO_RESPONSE: Code = Code::new(DOMAIN, 1100);
 /// `CALLER_TIMEOUT`: the caller's own timeout expired, but the request may still complete; verify any write before retrying.
 pub const CALLER_TIMEOUT: Code = Code::new(DOMAIN, 1101);
@@ -1626,7 +1626,7 @@ the peer released the connection, but data already sent may have arrived; reconn
 the RPC versions do not match; use the same version on both sides\0\
 the object is remote (SunOS); access it on the host where it resides\0\
 the shared library version does not match; install the required version\0\
-the request was sent but no response arrived, so it may have been applied; reconnect, and verify any write before retrying\0\
+no response arrived; reconnect, and verify any write before retrying\0\
 the caller's own timeout expired, but the request may still complete; verify any write before retrying\0\
 the Windows network subsystem is not ready; wait, and verify any write before retrying\0\
 this Winsock version is not supported; request version 2.2\0\
@@ -1691,10 +1691,10 @@ static MESSAGES_AT: [u32; 311] = [
     20629, 20730, 20828, 20917, 21000, 21045, 21101, 21200, 21251, 21343, 21400, 21505, 21572, 21666, 21719, 21831,
     21938, 22079, 22165, 22248, 22293, 22380, 22431, 22485, 22582, 22670, 22744, 22893, 22960, 23020, 23091, 23155,
     23217, 23283, 23332, 23387, 23445, 23487, 23536, 23611, 23691, 23791, 23876, 23957, 24018, 24056, 24137, 24204,
-    24319, 24385, 24454, 24526, 24649, 24752, 24839, 24898, 24966, 25093, 25162, 25217, 25291, 25348, 25414, 25512,
-    25573, 25636, 25697, 25760, 25811, 25855, 25900, 25982, 26058, 26116, 26172, 26213, 26258, 26308, 26387, 26442,
-    26509, 26575, 26613, 26674, 26732, 26784, 26844, 26895, 26944, 27015, 27077, 27144, 27193, 27240, 27295, 27365,
-    27423, 27476, 27529, 27586,
+    24319, 24385, 24454, 24526, 24595, 24698, 24785, 24844, 24912, 25039, 25108, 25163, 25237, 25294, 25360, 25458,
+    25519, 25582, 25643, 25706, 25757, 25801, 25846, 25928, 26004, 26062, 26118, 26159, 26204, 26254, 26333, 26388,
+    26455, 26521, 26559, 26620, 26678, 26730, 26790, 26841, 26890, 26961, 27023, 27090, 27139, 27186, 27241, 27311,
+    27369, 27422, 27475, 27532,
 ];
 static NAME_SLOTS: [Slot; 299] = [
     Slot::new(356, 6, 54), Slot::new(3834, 15, 172), Slot::new(1373, 9, 168), Slot::new(3512, 11, 120),

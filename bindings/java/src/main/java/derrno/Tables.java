@@ -1374,7 +1374,7 @@ final class Tables {
         t.row(1030, 0, 0x79707, "ERPCMISMATCH", "the RPC versions do not match; use the same version on both sides");
         t.row(1031, 0, 0x79607, "ERREMOTE", "the object is remote (SunOS); access it on the host where it resides");
         t.row(1032, 0, 0x79707, "ESHLIBVERS", "the shared library version does not match; install the required version");
-        t.row(1100, 0, 0x32641b, "NO_RESPONSE", "the request was sent but no response arrived, so it may have been applied; reconnect, and verify any write before retrying");
+        t.row(1100, 0, 0x32641b, "NO_RESPONSE", "no response arrived; reconnect, and verify any write before retrying");
         t.row(1101, 0, 0x6621d, "CALLER_TIMEOUT", "the caller's own timeout expired, but the request may still complete; verify any write before retrying");
         t.row(10091, 0, 0x7621a, "WSASYSNOTREADY", "the Windows network subsystem is not ready; wait, and verify any write before retrying");
         t.row(10092, 0, 0x79707, "WSAVERNOTSUPPORTED", "this Winsock version is not supported; request version 2.2");
