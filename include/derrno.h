@@ -188,7 +188,7 @@ enum derrno_lost DERRNO_OPEN_ENUM_ {
 #define DERRNO_OP_NEW_SESSION 0x40 // the request may continue in a new session
 
 // Reasons why a failed write may have been applied; see derrno_doubt().
-#define DERRNO_DOUBT_EARLIER_COPY 1u // a client or proxy may have sent the request twice
+#define DERRNO_DOUBT_EARLIER_COPY 1u // the request may already have been sent
 #define DERRNO_DOUBT_EARLIER_STEP 2u // an earlier step of the request may have been applied
 #define DERRNO_DOUBT_OTHER_REPLICA 4u // another replica may have applied the request
 #define DERRNO_DOUBT_COMMIT 8u // the request may have included a commit
@@ -363,7 +363,7 @@ const char *derrno_name(struct derrno_status status);
 const char *derrno_message(struct derrno_status status);
 
 // Returns one sentence that says why a write is in doubt, or "" if it is not. For example:
-// "Nothing was written, unless a client or proxy sent the request twice."
+// "Nothing was written, unless you, your client or a proxy had already sent the request."
 const char *derrno_doubt_message(derrno_verdict verdict);
 
 // Formats a status, for example as "zookeeper:-101 NONODE" or "errno:111@1+not_sent ECONNREFUSED".

@@ -254,7 +254,8 @@ const lostMask, lostShift = 0xf00000, 20
 var kindVerdicts = [...]Verdict{0: 0x60000, 1: 0x6a801, 2: 0x69602, 3: 0x69603, 4: 0x69604, 5: 0x69805, 6: 0x65606, 7: 0x69707, 8: 0x69708, 9: 0x69709, 10: 0x6970a, 11: 0x6560b, 12: 0x6560c, 13: 0x6960d, 14: 0x6970e, 15: 0x6550f, 16: 0x65210, 17: 0x65511, 18: 0x69812, 19: 0x69413, 20: 0x469414, 21: 0x65315, 22: 0x65316, 23: 0x65317, 24: 0x6a318, 25: 0x69219, 26: 0x6521a, 27: 0x36641b, 28: 0x56541c, 29: 0x6621d, 30: 0x6281e, 31: 0x6521f, 32: 0x69720, 33: 0x69221, 34: 0x6a822, 35: 0x6d823, 36: 0x6a824, 37: 0x6a825}
 
 const (
-	// A client or proxy may have sent the request twice, and the first copy was applied.
+	// The caller, its client or a proxy may already have sent the request, and that copy may have
+	// been applied.
 	DoubtEarlierCopy Doubt = 1
 	// The request may have had several steps, and an earlier one was applied.
 	DoubtEarlierStep Doubt = 2

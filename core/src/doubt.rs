@@ -167,7 +167,7 @@ impl Facts {
 /// use derrno::Doubt;
 /// assert_eq!(
 ///     Doubt::EARLIER_COPY.to_string(),
-///     "Nothing was written, unless a client or proxy sent the request twice."
+///     "Nothing was written, unless you, your client or a proxy had already sent the request."
 /// );
 /// assert_eq!(Doubt::UNKNOWN.to_string(), "The write may have been applied.");
 /// assert_eq!(Doubt::NONE.to_string(), "");
@@ -176,7 +176,8 @@ impl Facts {
 pub struct Doubt(u8);
 
 flags! { Doubt: u8 {
-    /// A client or proxy may have sent the request twice, and the first copy was applied.
+    /// The caller, its client or a proxy may already have sent the request, and that copy may have
+    /// been applied.
     1 EARLIER_COPY "earlier_copy"
     /// The request may have had several steps, and an earlier one was applied.
     2 EARLIER_STEP "earlier_step"
@@ -200,7 +201,7 @@ macro_rules! sentence {
 
 #[rustfmt::skip]
 macro_rules! clause {
-    (copy) => { "a client or proxy sent the request twice" };
+    (copy) => { "you, your client or a proxy had already sent the request" };
     (step) => { "an earlier step of the request was applied" };
     (replica) => { "another replica applied the request" };
     (commit) => { "the request included a commit" };

@@ -43,53 +43,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_d6b25037026b
+#if defined DERRNO_H && !defined DERRNO_COPY_f7aee59397b4
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_d6b25037026b
+#define DERRNO_COPY_f7aee59397b4
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_d6b25037026b
-#define derrno_sqlite_classify derrno_sqlite_classify_d6b25037026b
-#define derrno_raft_classify derrno_raft_classify_d6b25037026b
-#define derrno_from_dqlite_node derrno_from_dqlite_node_d6b25037026b
-#define derrno_from_dqlite_client derrno_from_dqlite_client_d6b25037026b
-#define derrno_ok derrno_ok_d6b25037026b
-#define derrno_no_response derrno_no_response_d6b25037026b
-#define derrno_with_text derrno_with_text_d6b25037026b
-#define derrno_classify derrno_classify_d6b25037026b
-#define derrno_lost_includes derrno_lost_includes_d6b25037026b
-#define derrno_may_retry derrno_may_retry_d6b25037026b
-#define derrno_domain derrno_domain_d6b25037026b
-#define derrno_is derrno_is_d6b25037026b
-#define derrno_version derrno_version_d6b25037026b
-#define derrno_domain_name derrno_domain_name_d6b25037026b
-#define derrno_kind_name derrno_kind_name_d6b25037026b
-#define derrno_advice_name derrno_advice_name_d6b25037026b
-#define derrno_effect_name derrno_effect_name_d6b25037026b
-#define derrno_severity_name derrno_severity_name_d6b25037026b
-#define derrno_origin_name derrno_origin_name_d6b25037026b
-#define derrno_lost_name derrno_lost_name_d6b25037026b
-#define derrno_name derrno_name_d6b25037026b
-#define derrno_format derrno_format_d6b25037026b
-#define derrno_doubt_message derrno_doubt_message_d6b25037026b
-#define derrno_request_init derrno_request_init_d6b25037026b
-#define derrno_request_outcome derrno_request_outcome_d6b25037026b
-#define derrno_request_doubt derrno_request_doubt_d6b25037026b
-#define derrno_request_stop_reason derrno_request_stop_reason_d6b25037026b
-#define derrno_request_attempts derrno_request_attempts_d6b25037026b
-#define derrno_request_lost derrno_request_lost_d6b25037026b
-#define derrno_request_lost_leader derrno_request_lost_leader_d6b25037026b
-#define derrno_request_missing_facts derrno_request_missing_facts_d6b25037026b
-#define derrno_request_poll derrno_request_poll_d6b25037026b
-#define derrno_request_report_success derrno_request_report_success_d6b25037026b
-#define derrno_request_report_failure derrno_request_report_failure_d6b25037026b
-#define derrno_request_report_verification derrno_request_report_verification_d6b25037026b
-#define derrno_request_report_misuse derrno_request_report_misuse_d6b25037026b
-#define derrno_request_cancel derrno_request_cancel_d6b25037026b
+#define derrno_dqlite_classify derrno_dqlite_classify_f7aee59397b4
+#define derrno_sqlite_classify derrno_sqlite_classify_f7aee59397b4
+#define derrno_raft_classify derrno_raft_classify_f7aee59397b4
+#define derrno_from_dqlite_node derrno_from_dqlite_node_f7aee59397b4
+#define derrno_from_dqlite_client derrno_from_dqlite_client_f7aee59397b4
+#define derrno_ok derrno_ok_f7aee59397b4
+#define derrno_no_response derrno_no_response_f7aee59397b4
+#define derrno_with_text derrno_with_text_f7aee59397b4
+#define derrno_classify derrno_classify_f7aee59397b4
+#define derrno_lost_includes derrno_lost_includes_f7aee59397b4
+#define derrno_may_retry derrno_may_retry_f7aee59397b4
+#define derrno_domain derrno_domain_f7aee59397b4
+#define derrno_is derrno_is_f7aee59397b4
+#define derrno_version derrno_version_f7aee59397b4
+#define derrno_domain_name derrno_domain_name_f7aee59397b4
+#define derrno_kind_name derrno_kind_name_f7aee59397b4
+#define derrno_advice_name derrno_advice_name_f7aee59397b4
+#define derrno_effect_name derrno_effect_name_f7aee59397b4
+#define derrno_severity_name derrno_severity_name_f7aee59397b4
+#define derrno_origin_name derrno_origin_name_f7aee59397b4
+#define derrno_lost_name derrno_lost_name_f7aee59397b4
+#define derrno_name derrno_name_f7aee59397b4
+#define derrno_format derrno_format_f7aee59397b4
+#define derrno_doubt_message derrno_doubt_message_f7aee59397b4
+#define derrno_request_init derrno_request_init_f7aee59397b4
+#define derrno_request_outcome derrno_request_outcome_f7aee59397b4
+#define derrno_request_doubt derrno_request_doubt_f7aee59397b4
+#define derrno_request_stop_reason derrno_request_stop_reason_f7aee59397b4
+#define derrno_request_attempts derrno_request_attempts_f7aee59397b4
+#define derrno_request_lost derrno_request_lost_f7aee59397b4
+#define derrno_request_lost_leader derrno_request_lost_leader_f7aee59397b4
+#define derrno_request_missing_facts derrno_request_missing_facts_f7aee59397b4
+#define derrno_request_poll derrno_request_poll_f7aee59397b4
+#define derrno_request_report_success derrno_request_report_success_f7aee59397b4
+#define derrno_request_report_failure derrno_request_report_failure_f7aee59397b4
+#define derrno_request_report_verification derrno_request_report_verification_f7aee59397b4
+#define derrno_request_report_misuse derrno_request_report_misuse_f7aee59397b4
+#define derrno_request_cancel derrno_request_cancel_f7aee59397b4
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -246,7 +246,7 @@ enum derrno_lost DERRNO_OPEN_ENUM_ {
 #define DERRNO_OP_NEW_SESSION 0x40 // the request may continue in a new session
 
 // Reasons why a failed write may have been applied; see derrno_doubt().
-#define DERRNO_DOUBT_EARLIER_COPY 1u // a client or proxy may have sent the request twice
+#define DERRNO_DOUBT_EARLIER_COPY 1u // the request may already have been sent
 #define DERRNO_DOUBT_EARLIER_STEP 2u // an earlier step of the request may have been applied
 #define DERRNO_DOUBT_OTHER_REPLICA 4u // another replica may have applied the request
 #define DERRNO_DOUBT_COMMIT 8u // the request may have included a commit
@@ -343,7 +343,7 @@ DERRNO_API_ struct derrno_status derrno_no_response(void);
 DERRNO_API_ const char *derrno_name(struct derrno_status status);
 
 // Returns one sentence that says why a write is in doubt, or "" if it is not. For example:
-// "Nothing was written, unless a client or proxy sent the request twice."
+// "Nothing was written, unless you, your client or a proxy had already sent the request."
 DERRNO_API_ const char *derrno_doubt_message(derrno_verdict verdict);
 
 // Formats a status, for example as "zookeeper:-101 NONODE" or "errno:111@1+not_sent ECONNREFUSED".
@@ -875,11 +875,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_d6b25037026b(rv, failure_code, message) \
+#define derrno_from_dqlite_client_f7aee59397b4(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_d6b25037026b)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_f7aee59397b4)(derrno_rv_, failure_code, message); \
     })
 #endif
 

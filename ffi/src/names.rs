@@ -27,7 +27,7 @@ pub extern "C" fn derrno_message(status: derrno_status) -> *const c_char {
 }
 
 /// Returns one sentence that says why a write is in doubt, or "" if it is not. For example:
-/// "Nothing was written, unless a client or proxy sent the request twice."
+/// "Nothing was written, unless you, your client or a proxy had already sent the request."
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_doubt_message(verdict: derrno_verdict) -> *const c_char {
     c_str(Verdict::from(verdict).doubt().sentence_with_nul())

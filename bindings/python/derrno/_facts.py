@@ -39,7 +39,8 @@ class Facts(enum.Flag):
 class Doubt(enum.Flag):
     """The reasons why a failed write may have been applied. It is empty if there is no doubt.
 
-    - `EARLIER_COPY`: a client or proxy may have sent the request twice. See `Facts.SENT_ONCE`.
+    - `EARLIER_COPY`: you, your client or a proxy may already have sent the request. See
+      `Facts.SENT_ONCE`.
     - `EARLIER_STEP`: an earlier step of the request may have been applied. See `Facts.SINGLE_STEP`.
     - `OTHER_REPLICA`: another replica may have applied the request. See `Facts.UNREPLICATED`.
     - `COMMIT`: the request may have included a commit. See `Facts.BEFORE_COMMIT`.

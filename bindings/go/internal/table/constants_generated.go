@@ -7,7 +7,8 @@ const UnknownVerdict = 0x8000a801
 const UnlistedBit = 0x80000000
 
 const (
-	// A client or proxy may have sent the request twice, and the first copy was applied.
+	// The caller, its client or a proxy may already have sent the request, and that copy may have
+	// been applied.
 	DoubtEarlierCopy = 1
 	// The request may have had several steps, and an earlier one was applied.
 	DoubtEarlierStep = 2

@@ -240,8 +240,8 @@ static void format(void) {
     struct derrno_result result = derrno_retry_result(&retry);
     result.missing_facts |= DERRNO_FACT_UNREPLICATED | DERRNO_FACT_BEFORE_COMMIT;
     derrno_result_format(wanting, sizeof wanting, result);
-    CHECK_STR(strstr(wanting, "twice. Facts"), "twice. Facts that would settle this, if true: "
-                                               "sent_once, unreplicated, before_commit.");
+    CHECK_STR(strstr(wanting, ". Facts"), ". Facts that would settle this, if true: "
+                                          "sent_once, unreplicated, before_commit.");
     CHECK(!strstr(whole, "Facts"));
     retry = earlier;
 

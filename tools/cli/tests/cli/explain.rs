@@ -601,7 +601,8 @@ fn at_most_three_candidate_causes_are_printed_with_their_sources() {
 #[test]
 fn the_reason_for_a_doubt_is_stated_and_a_fact_settles_it() {
     let plain = prints(&["explain", "--full", "ENOENT"]);
-    let reason = "\nNothing was written, unless a client or proxy sent the request twice.\n";
+    let reason =
+        "\nNothing was written, unless you, your client or a proxy had already sent the request.\n";
     assert!(plain.contains(reason), "{plain}");
     assert!(
         plain.contains("earlier_copy: settled by the fact sent_once"),

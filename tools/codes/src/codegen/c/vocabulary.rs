@@ -93,7 +93,7 @@ pub fn vocabulary() -> String {
     text += "\n// Reasons why a failed write may have been applied; see derrno_doubt().\n";
     for &(reason, name) in Doubt::ALL {
         let meaning = match reason {
-            Doubt::EARLIER_COPY => "a client or proxy may have sent the request twice",
+            Doubt::EARLIER_COPY => "the request may already have been sent",
             Doubt::EARLIER_STEP => "an earlier step of the request may have been applied",
             Doubt::OTHER_REPLICA => "another replica may have applied the request",
             Doubt::COMMIT => "the request may have included a commit",

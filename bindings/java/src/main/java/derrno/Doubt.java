@@ -3,7 +3,7 @@ package derrno;
 
 /** Why a failed write may have been applied. A {@link Fact} can rule a reason out. */
 public enum Doubt {
-    /** A client or proxy may have sent the request twice, and the first copy was applied. */
+    /** The caller, its client or a proxy may already have sent the request, and that copy may have been applied. */
     EARLIER_COPY(1),
     /** The request may have had several steps, and an earlier one was applied. */
     EARLIER_STEP(2),
