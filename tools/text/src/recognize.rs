@@ -444,11 +444,19 @@ fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
     if code.verdict().is_ok() || !is_known && code.table_domain() < Domain::FIRST_CUSTOM {
         return None;
     }
-    // `nats:34` could be a host and port, so the finding is sure only if it includes a name or a
-    // minus sign.
-    let text = rest.get(..end)?;
+    let text = rest.get(prefix.len()..end)?.trim_end();
+    // An ESP32's ROM prints its strapping pins as `boot:0x13` at every start.
+    if code.table_domain() == Domain::BOOT && text.starts_with("0x") {
+        return None;
+    }
+    // `nats:34` could be a host and port, and `redis:7` an image, so the finding is sure only if it
+    // includes a name or a minus sign. Some names are digits, as in `nats_micro:503`.
+    let is_positive_number = text.starts_with(|c: char| c.is_ascii_digit())
+        && !code.name().is_some_and(|name| text.starts_with(name));
     let is_sure = is_known
-        && (code.table_domain().has_symbolic_codes() || code.native() < 0 || text.contains(' '));
+        && (text.contains(' ')
+            || !is_positive_number
+                && (code.table_domain().has_symbolic_codes() || code.native() < 0));
     let confidence = if is_sure {
         Confidence::Sure
     } else {
