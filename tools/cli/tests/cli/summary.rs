@@ -306,3 +306,13 @@ fn the_summary_states_no_percentage() {
     let log = line(0, &format!("ERROR {LOSS}")) + &line(1, "the pump failed").repeat(99);
     assert!(!output(&[], &[file("share", &log)]).contains('%'));
 }
+
+#[test]
+fn the_summary_says_that_it_does_not_count_an_unknown_notation() {
+    let unknown = line(0, "<<Fehler>> the pump failed");
+    let mixed = unknown.clone() + &line(1, "ERROR the valve failed");
+    for log in [unknown, mixed] {
+        let text = output(&[], &[file("notation", &log)]).replace('\n', " ");
+        assert!(text.contains("unknown notation"), "{text}");
+    }
+}

@@ -6,6 +6,9 @@ use crate::report::tally::Span;
 /// The maximum number of file names listed in a sentence.
 const MAX_NAMES: usize = 3;
 
+const NOT_COUNTED: &str =
+    "Errors without a level, or with one in an unknown notation, are not counted.";
+
 impl Log<'_> {
     /// Returns the files whose times cannot be compared reliably with those of the other files,
     /// because their timestamps have no time zone or no date.
@@ -28,11 +31,11 @@ impl Log<'_> {
         let summary = self.summary();
         let known = summary.recognized();
         let mut notes = vec![match known + summary.unrecognized() {
-            0 => "derrno found no line with a level of WARN or above.".to_owned(),
+            0 => format!("derrno recognized no level of WARN or above. {NOT_COUNTED}"),
             // This is not a share of the log's errors, because some may have no level.
             all => format!(
-                "derrno found {} with a level of WARN or above, and recognized {known}. Errors \
-                 without a level are not in these counts.",
+                "derrno found {} with a level of WARN or above, and recognized {known}. \
+                 {NOT_COUNTED}",
                 plural(all, "event"),
             ),
         }];
