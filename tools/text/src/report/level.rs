@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 use aho_corasick::{AhoCorasick, MatchKind};
 
 use crate::event::prefix_len;
+use crate::platform::has_esp_prefix;
 use crate::report::lines::line_at;
 
 /// The number of bytes that are searched for a level in a plain-text line and in a JSON object,
@@ -15,15 +16,25 @@ const MAX_HEADER_LEN: usize = 160;
 const MAX_JSON_LEN: usize = 4096;
 
 /// Every line at WARN or above contains one of these strings. A SIMD search for them skips most
-/// lines without parsing.
+/// lines without parsing. Their order decides how often that search finds a false candidate,
+/// so run `make bench-scan` after a change.
 #[rustfmt::skip]
 const HINTS: &[&str] = &[
     "WARN", "Warn", "warn", "WRN", "wrn", "ERR", "Err", "err", "FATA", "Fata", "fata", "FTL", "CRIT", "Crit", "crit",
     "SEVE", "PANI", "pani", "EMER", "emer", "ALER", "aler",
     "\nW0", "\nW1", "\nE0", "\nE1", "\nF0", "\nF1", " W0", " W1", " E0", " E1", " F0", " F1",
     "W (", "E (", "vel\":4", "vel\":5", "vel\":6", "ITY\"",
+    "[W/", "[E/", "W: ", "E: ", "[W]", "[E]", "eror", "EROR",
 ];
 
+const STRUCTLOG_LEVELS: &[&[u8]] = &[
+    b"debug",
+    b"info",
+    b"warn",
+    b"warning",
+    b"error",
+    b"critical",
+];
 const LEVEL_KEYS: &[&str] = &["level\"", "\"severity\"", "\"levelname\"", "\"lvl\""];
 const MESSAGE_KEYS: &[&str] = &["\"msg\"", "\"message\"", "\"MESSAGE\""];
 
@@ -207,17 +218,25 @@ fn parse_text(line: &[u8]) -> Option<Header> {
         {
             return Some(found(level, start + len));
         }
+        let is_first = || starts_message(colors) || is_monitor_prefix(&line[..start], *prefix);
+        if let Some((level, len)) = parse_firmware_level(&line[..start], &line[start..], is_first)
+            && !line[..start].contains(&b'"')
+        {
+            return Some(found(level, start + len));
+        }
         at += line[at..]
             .iter()
             .take(MAX_HEADER_LEN)
             .take_while(|b| b.is_ascii_alphanumeric())
             .count();
-        if let Some(level) = level_from_name(&line[start..at])
-            && is_level(&line[..start], &line[start..at], &line[at..], || {
-                starts_message(start)
-            })
-        {
-            return Some(found(level, at));
+        if let Some(level) = level_from_name(&line[start..at]) {
+            let (before, word, after) = (&line[..start], &line[start..at], &line[at..]);
+            if let Some(len) = attached_field_len(before, word, after) {
+                return Some(found(level, at + len));
+            }
+            if is_level(before, word, after, || starts_message(start)) {
+                return Some(found(level, at));
+            }
         }
         colors = at;
     }
@@ -245,6 +264,86 @@ fn parse_letter_level(line: &[u8]) -> Option<(Level, usize)> {
     ))
 }
 
+/// Parses the one-letter level that firmware prints, possibly after a serial monitor's timestamp.
+/// Ordinary text has single letters too, so a level needs the rest of its notation, and a short
+/// notation must also be the first word. Returns the level and the length of the header.
+fn parse_firmware_level(
+    before: &[u8],
+    text: &[u8],
+    is_first: impl Fn() -> bool,
+) -> Option<(Level, usize)> {
+    let (level, rest) = match text.split_first()? {
+        (b'I' | b'D' | b'V', rest) => (Level::Info, rest),
+        (b'W', rest) => (Level::Warning, rest),
+        (b'E', rest) => (Level::Error, rest),
+        _ => return None,
+    };
+    let rest = &rest[..rest.len().min(MAX_HEADER_LEN)];
+    let len = match (before.last(), rest) {
+        // Arduino's `[E][pump.cpp:41]`
+        (Some(b'['), [b']', b'[', b'A'..=b'Z' | b'a'..=b'z', source @ ..]) => {
+            let mut pairs = first_word(source).windows(2);
+            pairs
+                .any(|pair| matches!(pair, [b':', b'0'..=b'9']))
+                .then_some(1)?
+        }
+        // RT-Thread's `[E/pump]`, which may follow its shell's prompt. `[I/O-1]` is a thread.
+        (Some(b'['), [b'/', one, two, ..])
+            if one.is_ascii_alphanumeric()
+                && two.is_ascii_alphanumeric()
+                && (matches!(before, [b'['] | [.., b'>', b'[']) || is_first()) =>
+        {
+            memchr::memchr(b']', first_word(rest))? + 1
+        }
+        // ESP-IDF's `E (412) pump: `
+        (_, [b' ', b'(', ..]) => {
+            let len = memchr::memchr(b')', rest)? + 1;
+            let has_tag = first_word(&rest[len..]).contains(&b':');
+            (has_esp_prefix(text.get(..len + 2)?) && (has_tag || is_first())).then_some(len)?
+        }
+        // Zephyr's minimal mode. The letter is only a label in `W: 640` and udev's `E: MAJOR=8`.
+        (_, [b':', b' ', message @ ..]) => {
+            let word = first_word(message);
+            let is_value = matches!(word, [] | [b'0'..=b'9' | b'-', ..]) || word.contains(&b'=');
+            (!is_value && is_first()).then_some(1)?
+        }
+        _ => return None,
+    };
+    Some((level, 1 + len))
+}
+
+/// Returns `true` if text could be what a serial monitor puts before a line: a timestamp or color
+/// code, and a separator. Its first `known` bytes were recognized as a timestamp and a collector's
+/// prefix. It must not end in any other number, which a unit such as `W` might follow.
+fn is_monitor_prefix(text: &[u8], known: usize) -> bool {
+    let rest = text.get(known..).unwrap_or(text);
+    let mut at = 0;
+    while rest.get(at).is_some_and(|b| !b.is_ascii_alphabetic()) {
+        at = skip_color(rest, at).max(at + 1);
+    }
+    at == rest.len()
+        && text.iter().any(u8::is_ascii_digit)
+        && !rest.trim_ascii_end().last().is_some_and(u8::is_ascii_digit)
+}
+
+/// Returns the length of the field that is attached to a level in Celery's `: ERROR/MainProcess]`
+/// and the ZooKeeper C client's `ZOO_ERROR@function@210:`, or `None` for any other notation.
+fn attached_field_len(before: &[u8], word: &[u8], after: &[u8]) -> Option<usize> {
+    let close = match after.first()? {
+        b'/' if matches!(before, [.., b'0'..=b'9', b':', b' ']) => b"]",
+        b'@' if before.ends_with(b"ZOO_") => b":",
+        _ => return None,
+    };
+    let field = first_word(after);
+    let is_upper_case = word.iter().all(u8::is_ascii_uppercase);
+    (is_upper_case && field.ends_with(close) && !before.contains(&b'"')).then_some(field.len())
+}
+
+fn first_word(text: &[u8]) -> &[u8] {
+    let mut words = text.trim_ascii_start().split(u8::is_ascii_whitespace);
+    words.next().unwrap_or(&[])
+}
+
 /// Returns `true` if a word such as `error` is used as a log level, rather than as part of a
 /// sentence, an identifier or a path.
 fn is_level(before: &[u8], word: &[u8], after: &[u8], is_first: impl Fn() -> bool) -> bool {
@@ -256,9 +355,17 @@ fn is_level(before: &[u8], word: &[u8], after: &[u8], is_first: impl Fn() -> boo
         return false;
     }
     let is_upper_case = word.iter().all(u8::is_ascii_uppercase);
+    let closes_bracket = |rest: &[u8]| rest[skip_color(rest, 0)..].starts_with(b"]");
     match (before.last(), after.first()) {
         // `[error]`, Apache's `[core:error]`, Zephyr's `<err>`, and zap's columns
         (Some(b'[' | b':'), Some(b']')) | (Some(b'<'), Some(b'>')) | (Some(b'\t'), Some(b'\t')) => {
+            true
+        }
+        // structlog's `[error    ]`, but not a logger's padded name. Only a color code can end in
+        // `m` here.
+        (Some(b'[' | b'm'), Some(b' '))
+            if STRUCTLOG_LEVELS.contains(&word) && closes_bracket(after.trim_ascii_start()) =>
+        {
             true
         }
         (Some(b'_' | b'.' | b'/' | b'-' | b'='), _)
@@ -285,7 +392,7 @@ fn level_from_name(word: &[u8]) -> Option<Level> {
         b"trace" | b"debug" | b"dbg" | b"info" | b"inf" | b"notice" | b"note" | b"log"
         | b"statement" | b"detail" => Some(Level::Info),
         b"warn" | b"warning" | b"wrn" => Some(Level::Warning),
-        b"error" | b"err" | b"severe" => Some(Level::Error),
+        b"error" | b"err" | b"eror" | b"severe" => Some(Level::Error),
         b"fatal" | b"ftl" | b"crit" | b"critical" | b"alert" | b"emerg" | b"panic" => {
             Some(Level::Fatal)
         }
@@ -399,6 +506,33 @@ mod tests {
                 "2026-11-26T00:05:35Z 0 [Warning] [MY-010068] [Server] it broke",
             ),
             ("error", "Nov 26 00:05:35 host sshd[7]: error: it broke"),
+            ("error", "[E][pump.cpp:41] it broke"),
+            ("warning", "Connecting..[  2210][W][pump.cpp:57] it broke"),
+            ("error", "09:15:02.114 -> [ 40012][E][pump.cpp:41] it broke"),
+            ("warning", "\x1b[0;33m[W][component:237]: it broke"),
+            ("error", "09:15:02.114 > E (40012) it broke"),
+            ("warning", "[09:15:02.114] \x1b[0;33mW (40012) it broke"),
+            ("error", "E: it broke"),
+            ("warning", "09:15:02.114 > W: it broke"),
+            ("error", "[E/pump.drv] it broke"),
+            ("error", "\x1b[31m[E/pump.drv] it broke"),
+            ("warning", "msh />[W/pump.drv] it broke"),
+            (
+                "error",
+                "2026-01-05 10:00:00,123:77(0x7f0000001700):ZOO_ERROR@take@210: it broke",
+            ),
+            ("error", "t=2026-01-05T10:00:00+0000 lvl=eror msg=it broke"),
+            (
+                "warning",
+                "[2026-01-05 10:00:00,123: WARNING/ForkPoolWorker-2] it broke",
+            ),
+            ("error", "2026-01-05T10:00:00.123457Z [error    ] it broke"),
+            (
+                "warning",
+                "2026-01-05 10:00:00 [\x1b[33m\x1b[1mwarning  \x1b[0m] it broke",
+            ),
+            ("error", "10:00:00 [I/O dispatcher 1] ERROR it broke"),
+            ("error", "10:00:00 [I/O-worker-1] ERROR it broke"),
             ("error", "ERROR:it broke"),
             ("error", "error: it broke"),
             (
@@ -421,6 +555,17 @@ mod tests {
     }
 
     #[test]
+    fn an_esp_idf_line_with_a_tag_may_follow_any_text() {
+        let expected = Some(("error", "pump: it broke".to_owned()));
+        assert_eq!(parse("esp32> E (40012) pump: it broke"), expected);
+    }
+
+    #[test]
+    fn a_bullet_is_not_a_timestamp() {
+        assert_eq!(parse("* W: write permission"), None);
+    }
+
+    #[test]
     fn a_mention_of_a_level_is_not_a_level() {
         for line in [
             "2026-11-26 00:05:35 INFO the status is ERROR",
@@ -431,6 +576,26 @@ mod tests {
             "10.0.0.1 - - [26/Nov/2026:00:05:35 +0000] \"GET / HTTP/1.1\" 200 0 \"-\" \"x [error] FATAL y\"",
             "\tat org.x.Status ERROR",
             r#"{"level":"info","msg":"ERROR"}"#,
+            "[I][pump.cpp:41] the status is ERROR",
+            "[I/pump.drv] the status is ERROR",
+            "I: the status is ERROR",
+            "[2026-01-05 10:00:00,123: INFO/MainProcess] the status is ERROR",
+            "[info     ] the status is ERROR",
+            "10.0.0.1 - - \"GET /[E][a.c:1] E (1) a: ZOO_ERROR@a@1: [error ] HTTP/1.1\" 200",
+            "E: DEVNAME=/dev/sda",
+            "E:  Ad=83(I) Atr=02(Bulk) MxPS=  64 Ivl=0ms",
+            "W: 640 H: 480",
+            "F: include/errno.h",
+            "60 W: the lamp is on",
+            "from state D -> E: ready",
+            "irradiance [W/m2] 800",
+            "the best value is table[W][n]",
+            "the best values are table[W][0:3] and table[E][i:j]",
+            "10:00:00 [route: alert/list] 200 OK",
+            "10:00:00 [alert     ] INFO the mail was sent",
+            "plan E (3) was selected",
+            "the enabled levels are: WARN/ERROR",
+            "the status is NO_ERROR@node1: ready",
         ] {
             // Only an indentation at the start of the line marks a stack frame.
             for prefix in PREFIXES
@@ -448,6 +613,13 @@ mod tests {
             r#"{"level" : "error", "msg":"a\"b"}"#,
             "\x1b[31mE (1) [a] - b",
             "x ERROR\x1b[0m [a] - b msg=c",
+            "1 > [E][a.c:1] b",
+            "1 > [E/ab] c",
+            "1 > E: a",
+            "a E (1) b: c",
+            "[1: ERROR/a] b",
+            "ZOO_ERROR@a@1: b",
+            "[error \x1b[0m] a",
         ] {
             for len in 0..=line.len() {
                 for (_, header) in warnings(&line.as_bytes()[..len]) {
