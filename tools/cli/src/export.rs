@@ -105,12 +105,12 @@ fn name(class: Option<Row>) -> Value {
     class.map_or(Value::Null, |class| class.name().into())
 }
 
-/// Returns all columns of a code. An unlisted code gets its domain's fallback values. The verdict
-/// reflects the facts, but `code` omits them so that it still identifies a row.
-pub(crate) fn object(code: Status) -> Value {
+/// Returns all columns of a code. An unlisted code gets its domain's fallback values. `verdict` is that
+/// of the code with its facts, or of its log event. The column `code` omits the facts, so that it
+/// still identifies a row.
+pub(crate) fn object(code: Status, verdict: Verdict) -> Value {
     let mut map = serde_json::Map::new();
     map.insert("code".into(), code.without_facts().to_string().into());
-    let verdict = code.verdict();
     match code.row() {
         Some(row) => map.extend(
             COLUMNS

@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use derrno::{Kind, Row, Status, Table};
+use derrno::{Kind, Row, Status, Table, Verdict};
 use derrno_codes::{advice, words};
 
 use super::query::Query;
@@ -10,9 +10,14 @@ use crate::show::{LABEL, Outcome, Styled, retry, tables};
 
 pub(super) const NOT_FOUND: &str = "no known error code or message was found in this line";
 
-/// Writes the verdict of a code and the other columns of its row.
-pub(super) fn write(code: Status, printed_by: &str, out: &mut impl Write) -> Outcome {
-    let (entry, verdict) = (code.row(), code.verdict());
+/// Writes a verdict, and the other columns of the code's row.
+pub(super) fn write(
+    code: Status,
+    verdict: Verdict,
+    printed_by: &str,
+    out: &mut impl Write,
+) -> Outcome {
+    let entry = code.row();
     let (kind, origin) = (verdict.kind(), verdict.origin());
     let mut line = |label: &str, text: &str| match text {
         "" => Ok(()),
@@ -49,8 +54,11 @@ pub(super) fn write(code: Status, printed_by: &str, out: &mut impl Write) -> Out
         "effect",
         &format!("{}: {}", verdict.effect(), words::effect(verdict)),
     )?;
-    for (i, reason) in words::doubt(code).iter().enumerate() {
-        line(if i == 0 { "doubt" } else { "" }, reason)?;
+    // Facts settle only the doubt of the code itself.
+    if verdict == code.verdict() {
+        for (i, reason) in words::doubt(code).iter().enumerate() {
+            line(if i == 0 { "doubt" } else { "" }, reason)?;
+        }
     }
     line(
         "facts",
@@ -71,8 +79,8 @@ pub(super) fn write(code: Status, printed_by: &str, out: &mut impl Write) -> Out
         "maps to",
         &format!(
             "gRPC {}, HTTP {}, errno {}",
-            verdict.grpc().name(),
-            verdict.to_http(),
+            code.verdict().grpc().name(),
+            code.verdict().to_http(),
             code.errno().name()
         ),
     )?;

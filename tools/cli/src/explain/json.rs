@@ -9,11 +9,12 @@ use crate::export;
 
 /// Describes a candidate. `all` contains all candidates for the same input.
 pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -> Value {
+    let verdict = candidate.verdict();
     let mut object = match candidate.meaning {
-        Meaning::Status(code) => export::object(code),
+        Meaning::Status(code) => export::object(code, verdict),
         Meaning::Notice(notice) => json!({
-            "code": null, "kind": notice.verdict.kind().name(), "effect": notice.verdict.effect().name(),
-            "doubt": export::doubt(notice.verdict), "text": notice.text, "message": notice.message,
+            "code": null, "kind": verdict.kind().name(), "effect": verdict.effect().name(),
+            "doubt": export::doubt(verdict), "text": notice.text, "message": notice.message,
         }),
     };
     if let Meaning::Status(code) = candidate.meaning
@@ -26,8 +27,6 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
             .collect();
     }
     if let Some(finding) = &candidate.finding {
-        object["effect"] = finding.verdict().effect().name().into();
-        object["doubt"] = export::doubt(finding.verdict());
         object["confidence"] = finding.confidence.name().into();
         object["evidence"] = finding.evidence.name().into();
         object["span"] = json!([finding.span.start, finding.span.end]);

@@ -10,7 +10,7 @@ mod tests;
 use std::io::{IsTerminal, Read, Write};
 
 use anstyle::Style;
-use derrno::{Domain, Facts, Kind, Status};
+use derrno::{Domain, Facts, Kind, Status, Verdict};
 use derrno_codes::{Answer, Client};
 use derrno_text::{Confidence, Finding, Meaning, ambiguity_warning, recognize};
 use serde_json::json;
@@ -107,6 +107,12 @@ impl Candidate {
             .as_ref()
             .zip(other.finding.as_ref())
             .is_some_and(|(one, other)| one.is_beside(other))
+    }
+
+    /// Returns the verdict of the log event, or else that of the code that was requested.
+    fn verdict(&self) -> Verdict {
+        let finding = self.finding.as_ref();
+        finding.map_or(self.meaning.verdict(), Finding::verdict)
     }
 
     /// Explains the candidate. `all` contains all candidates for the same line.
@@ -391,7 +397,7 @@ fn write(
     };
     if full {
         writeln!(out)?;
-        full::write(code, candidate.printed_by(), out)?;
+        full::write(code, candidate.verdict(), candidate.printed_by(), out)?;
     }
     causes::write(code, answer, full, width, out)?;
     if let Some(page) = page(code) {

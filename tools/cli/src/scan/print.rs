@@ -175,13 +175,12 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
             None => json!({ "type": "unrecognized", "template": title }),
             Some(seen) => {
                 let details = json!({
-                    "type": "code", "effect": seen.verdict.effect().name(), "doubt": export::doubt(seen.verdict),
-                    "message": seen.answer.to_string(), "sure": seen.sure,
+                    "type": "code", "message": seen.answer.to_string(), "sure": seen.sure,
                     "or": seen.others.iter().map(ToString::to_string).collect::<Value>(),
                     "causes": diagnoses(&seen.causes),
                     "candidates": diagnoses(&seen.answer.candidates),
                 });
-                merged([identity(seen.meaning), details])
+                merged([identity(seen), details])
             }
         };
         let examples = tally.examples(log.options().examples);
@@ -204,12 +203,13 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     json_line(&merged([totals, ends(summary.span())]), out)
 }
 
-fn identity(meaning: Meaning) -> Value {
-    match meaning {
-        Meaning::Status(code) => export::object(code),
+fn identity(seen: &Seen) -> Value {
+    let verdict = seen.verdict;
+    match seen.meaning {
+        Meaning::Status(code) => export::object(code, verdict),
         Meaning::Notice(notice) => json!({
-            "code": null, "kind": notice.verdict.kind().name(), "effect": notice.verdict.effect().name(),
-            "severity": notice.verdict.severity().name(), "text": notice.text, "doubt": export::doubt(notice.verdict),
+            "code": null, "kind": verdict.kind().name(), "effect": verdict.effect().name(),
+            "severity": verdict.severity().name(), "text": notice.text, "doubt": export::doubt(verdict),
         }),
     }
 }

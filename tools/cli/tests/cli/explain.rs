@@ -296,6 +296,18 @@ fn an_argument_that_is_not_understood_is_a_usage_error() {
 }
 
 #[test]
+fn every_field_describes_the_event_and_not_only_its_last_attempt() {
+    let last = "nats:34+not_sent NATS_NO_RESPONDERS";
+    let event = format!("#1: zookeeper:-4 CONNECTIONLOSS #2: {last}");
+    let (object, alone) = (best(&event), best(last));
+    assert_eq!(object["code"], alone["code"]);
+    for field in ["effect", "doubt", "verdict", "may_retry"] {
+        assert_ne!(object[field], alone[field], "{field}");
+    }
+    assert!(!prints(&["explain", "--full", &event]).contains("not_applied"));
+}
+
+#[test]
 fn colors_are_used_only_on_a_terminal_or_on_request() {
     let with = |name: &str| {
         let output = derrno(&["explain", "-101"])

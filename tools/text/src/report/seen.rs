@@ -36,7 +36,7 @@ impl Key {
 /// The aggregated events for one code or notice.
 #[derive(Clone)]
 pub struct Seen {
-    /// The meaning of the first event. A code keeps its facts only if they change the verdict.
+    /// The meaning of the first event. A code keeps its facts only if they decide the verdict.
     pub meaning: Meaning,
     /// The verdict of every event; see [`Finding::verdict`].
     pub verdict: Verdict,
@@ -67,7 +67,8 @@ impl Seen {
                 && !other.is_beside(best)
         });
         let bare = best.meaning.without_facts();
-        let facts_matter = bare.logged_verdict() != best.meaning.logged_verdict();
+        let own = best.meaning.logged_verdict();
+        let facts_matter = own != bare.logged_verdict() && own == best.verdict();
         Seen {
             meaning: if facts_matter { best.meaning } else { bare },
             verdict: best.verdict(),
