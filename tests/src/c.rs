@@ -217,6 +217,7 @@ pub fn check_cpp(out: &Path, compiler: &str, flags: &[&str]) {
         output.ends_with(" rows\n0 failures\n"),
         "{compiler} {flags:?}: {output}"
     );
+    crate::logged::assert_in_doubt(&output);
 }
 
 /// Builds a program and a shared library with hidden visibility, each with its own arguments for

@@ -10,6 +10,7 @@ pub mod conformance;
 pub mod elf;
 pub mod go;
 pub mod headers;
+pub mod logged;
 pub mod logger;
 pub mod random;
 pub mod retry;

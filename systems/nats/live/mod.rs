@@ -6,6 +6,7 @@ use std::path::Path;
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 
 use derrno_tests::c::SANITIZE;
+use derrno_tests::logged::assert_in_doubt;
 use derrno_tests::workspace::{installed, nats_server, root, run, scratch, stdout};
 
 use crate::harness::{
@@ -185,7 +186,7 @@ fn the_key_value_recipes_survive_contention() {
 
 #[test]
 fn the_nats_py_wrappers_report_what_the_server_stored() {
-    run(&mut script_with("nats/wrapper.py", 2));
+    assert_in_doubt(&stdout(&mut script_with("nats/wrapper.py", 2)));
 }
 
 #[test]

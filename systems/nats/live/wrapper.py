@@ -179,6 +179,7 @@ class Wrappers(unittest.IsolatedAsyncioTestCase):
         doubt = await self.raised(InDoubt, self.js.publish(self.name))
         self.assertEqual(doubt.stop_reason, "dedup_window")
         self.assertRegex(str(doubt), "dedup_window.*STREAM.INFO")
+        print("logged:", doubt)
         await self.raised(InDoubt, self.js.publish(self.name, resume=doubt.resume))
 
     async def test_a_message_has_its_headers_and_one_id(self):

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use derrno_tests::block;
 use derrno_tests::c::SANITIZE;
+use derrno_tests::logged::assert_in_doubt;
 use derrno_tests::workspace::{python, root, run, scratch};
 
 use crate::harness::{
@@ -153,7 +154,8 @@ fn few_everyday_errors_leave_a_write_in_doubt() {
 #[test]
 fn the_kazoo_wrapper_reports_what_the_server_stored() {
     let (_server, port) = server("wrapper", "");
-    run(script("zookeeper/wrapper.py").arg(&port));
+    let output = run(script("zookeeper/wrapper.py").arg(&port)).stdout;
+    assert_in_doubt(&String::from_utf8_lossy(&output));
 }
 
 /// Runs the counter example of the README and the Python guide. Set `DERRNO_GENERATE=write` to

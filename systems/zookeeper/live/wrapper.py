@@ -276,7 +276,9 @@ class Wrapper(unittest.TestCase):
         observer.create(f"{self.path}/kept/child/leaf", makepath=True)
         observer.set_acls(f"{self.path}/kept", READ_ACL_UNSAFE)
         self.assertEqual(self.zk.get_acls(f"{self.path}/kept")[0], READ_ACL_UNSAFE)
-        self.assertRaises(InDoubt, self.zk.delete, self.path, recursive=True)
+        with self.assertRaises(InDoubt) as caught:
+            self.zk.delete(self.path, recursive=True)
+        print("logged:", caught.exception)
         self.assertRaises(exceptions.NoAuthError, self.zk.delete, self.path, recursive=True)
         observer.create(f"{self.path}/gone/leaf", makepath=True)
         with self.losing_response(b"/leaf\xff\xff\xff\xff"):  # any version

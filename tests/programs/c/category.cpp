@@ -2,6 +2,7 @@
 #include <derrno.hpp>
 #include <derrno/dqlite.h>
 #include <derrno/nats.h>
+#include <derrno/retry.h>
 #include <derrno/zookeeper.h>
 
 #include <cstdio>
@@ -43,6 +44,19 @@ void rows() {
     }
     CHECK(seen > 900);
     std::printf("%u rows\n", seen);
+}
+
+// The test passes these lines to `derrno scan`. The last attempt was a definite failure.
+void log_doubts() {
+    const derrno_status last = derrno_from_native(DERRNO_DOMAIN_NATS, DERRNO_NATS_NO_RESPONDERS);
+    std::printf("logged: %s\n", derrno::error(derrno_with_facts(last, DERRNO_FACT_RESENT)).what());
+    derrno_result result = {};
+    result.outcome = DERRNO_IN_DOUBT;
+    result.doubt = DERRNO_DOUBT_UNKNOWN;
+    result.status = derrno_with_facts(last, DERRNO_FACT_NOT_SENT);
+    char text[200];
+    derrno_result_format(text, sizeof text, result);
+    std::printf("logged: %s\n", text);
 }
 
 void conditions() {
@@ -161,6 +175,7 @@ void with_boost() {
 } // namespace
 
 int main() {
+    log_doubts();
     rows();
     conditions();
     facts_and_doubt();

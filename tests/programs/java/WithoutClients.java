@@ -2,7 +2,7 @@ import derrno.*;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
-/** Runs the loop with nothing but derrno's jar, and prints the version of Java. */
+/** Runs the loop with nothing but derrno's jar, and prints the version of Java and an error. */
 class WithoutClients {
     public static void main(String[] args) throws Exception {
         try {
@@ -10,6 +10,7 @@ class WithoutClients {
         } catch (InDoubtException doubt) {
             System.out.println(Runtime.version().feature() + " " + doubt.stopReason());
         }
+        System.out.println("logged: " + new InDoubtException(new Exception("no tea"), null));
     }
 
     private static void timeOut() throws TimeoutException {

@@ -179,7 +179,9 @@ class BadInput(unittest.TestCase):
                 expected = Sent if is_valid else (TypeError, ValueError)
                 self.assertRaises(expected, self.call, case["call"], changes)
                 if case["call"] != "multi":
-                    self.assertRaises(InDoubt, self.call, case["call"], changes, resumed=True)
+                    with self.assertRaises(InDoubt) as caught:
+                        self.call(case["call"], changes, resumed=True)
+                    print("logged:", caught.exception)
 
     def test_a_lock_must_be_held(self):
         waiting = SimpleNamespace(path="/lock", node="ours", is_acquired=False)

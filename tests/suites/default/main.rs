@@ -10,6 +10,7 @@ mod documents;
 mod doubt;
 mod journal;
 mod log;
+mod logged;
 mod regressions;
 mod reports;
 mod retry;

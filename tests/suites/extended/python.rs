@@ -4,6 +4,7 @@
 use std::path::Path;
 use std::process::Command;
 
+use derrno_tests::logged::assert_in_doubt;
 use derrno_tests::workspace::{library, python, read, root, run, scratch, stdout, wheel};
 
 /// Returns a command that runs a script in tests/programs/python.
@@ -46,7 +47,15 @@ fn custom_codes_are_loaded_from_a_csv_file() {
 
 #[test]
 fn the_shared_cases_pass() {
-    run(&mut program("cases.py"));
+    assert_in_doubt(&stdout(&mut program("cases.py")));
+}
+
+#[test]
+fn scan_finds_the_doubt_of_the_loop() {
+    let program = "import derrno\n\
+                   try: derrno.retry(9, 'single_write')(lambda: 1 / 0)()\n\
+                   except derrno.InDoubt as doubt: print(f'logged: {doubt}\\nlogged: {doubt!r}')";
+    assert_in_doubt(&stdout(Command::new(python()).args(["-c", program])));
 }
 
 /// These modules are slow to import, or are missing from some builds of Python.

@@ -7,6 +7,7 @@ use std::process::Command;
 
 use derrno_tests::block;
 use derrno_tests::cargo::clients;
+use derrno_tests::logged::assert_in_doubt;
 use derrno_tests::workspace::{go_program, read, root, run, scratch};
 
 use crate::harness::{REMOTE, Server, free_port, is_listening, stdout};
@@ -37,13 +38,15 @@ fn async_nats_and_zookeeper_client_errors_are_classified() {
     let settings = "forceSync=no\nextendedTypesEnabled=true";
     let (_zookeeper, zookeeper_port) = zookeeper::server("rust-clients", settings);
     // The tests spend their time waiting for timeouts, so they all run at once.
-    stdout(
+    let output = stdout(
         clients("test")
             .args(["--test=clients", "--", "--ignored", "--test-threads=16"])
+            .arg("--show-output")
             .env("DERRNO_REMOTE", root(REMOTE))
             .env("DERRNO_NATS", format!("127.0.0.1:{port}"))
             .env("DERRNO_ZOOKEEPER", format!("127.0.0.1:{zookeeper_port}")),
     );
+    assert_in_doubt(&output);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use derrno_tests::go::go;
+use derrno_tests::logged::assert_in_doubt;
 use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
 
 #[test]
@@ -14,7 +15,9 @@ fn the_module_passes_its_tests_and_agrees_with_rust() {
         "bindings/go",
         "test -v -vet=off -tags=vectors -bench=. -benchtime=1x",
     );
-    println!("{}", stdout(test.env("DERRNO_VECTORS", file)));
+    let output = stdout(test.env("DERRNO_VECTORS", file));
+    println!("{output}");
+    assert_in_doubt(&output);
 }
 
 /// Uses a copy, because a published module has no files outside its directory.

@@ -2,6 +2,7 @@
 
 use std::process::Command;
 
+use derrno_tests::logged::assert_in_doubt;
 use derrno_tests::workspace::{prepared, python, read, root, run, scratch, stdout, tool};
 
 fn check(name: &str) -> Command {
@@ -47,7 +48,8 @@ fn mvn_verify_builds_the_release_jars_which_run_alone_on_java_11() {
         let mut java = Command::new(&java_11);
         java.args(options).arg(jar(""));
         let output = stdout(java.arg(root("tests/programs/java/WithoutClients.java")));
-        assert_eq!(output.trim(), "11 NOT_IDEMPOTENT");
+        assert_eq!(output.lines().next(), Some("11 NOT_IDEMPOTENT"));
+        assert_in_doubt(&output);
     }
 }
 

@@ -301,7 +301,17 @@ impl Answer {
     /// Accounts for `other`, an error in the same event that worsens the effect to that of
     /// `verdict`. An answer without a sentence about the write gains one only as a warning.
     #[must_use]
-    pub fn beside(mut self, other: impl fmt::Display, verdict: Verdict) -> Answer {
+    pub fn beside(self, other: impl fmt::Display, verdict: Verdict) -> Answer {
+        self.worsened(&format!("The event also contains {other}."), verdict)
+    }
+
+    /// Like [`Answer::beside`], for an event in which derrno itself has stated the doubt.
+    #[must_use]
+    pub fn in_doubt(self, verdict: Verdict) -> Answer {
+        self.worsened(STATED_DOUBT, verdict)
+    }
+
+    fn worsened(mut self, reason: &str, verdict: Verdict) -> Answer {
         let is_warning = verdict.effect() == Effect::APPLIED || verdict.doubt() == Doubt::UNKNOWN;
         if !is_warning && (self.verdict.effect() == Effect::NONE || self.is_outside_requests) {
             return self;
@@ -309,11 +319,14 @@ impl Answer {
         // The message and the caveat may claim that nothing was written.
         self.what = format!("{}.", self.summary);
         self.caveat.clear();
+        if self.note == FACTS_DECIDE {
+            self.note.clear();
+        }
         if self.mentions == Mentions::Effect {
             self.mentions = Mentions::Nothing;
         }
         self.verdict = verdict;
-        self.write = format!("The event also contains {other}. {}", self.describe_write());
+        self.write = format!("{reason} {}", self.describe_write());
         self
     }
 
@@ -383,6 +396,8 @@ const INFERRED: &str = "If this was a write, it was probably not applied (inferr
 const INFERRED_ATTEMPT: &str =
     "If this was a write, this attempt was probably not applied (inferred, not verified).";
 const POSSIBLE_COPY: &str = "If this was a write, this attempt was rejected, but an earlier copy may have been applied and caused the error. Verify the write unless it was sent only once.";
+const STATED_DOUBT: &str =
+    "That describes only the last attempt, and derrno reported that the request is in doubt.";
 const INFERRED_REASONS: &str = "The effect on the write is inferred, not verified.";
 const VERIFY_IF_POSSIBLE: &str = " If that is possible, verify the write before retrying.";
 const FACTS_DECIDE: &str =

@@ -11,6 +11,7 @@ use crate::groups;
 use crate::literals::Literals;
 use crate::number_formats::NumberFormat;
 use crate::phrases::{self, Phrase};
+use crate::stated;
 
 /// The number of characters of a phrase that are indexed. A prefix of this length rarely occurs by
 /// chance.
@@ -106,6 +107,9 @@ impl Dictionary {
             }
             triggers.push((literal, is_key));
         };
+        for (keyword, _) in stated::KEYWORDS {
+            add(keyword, false);
+        }
         for_each_literal(&self.phrases, &self.numbers, |literal, pattern| {
             let (rules, phrase) = match pattern {
                 Pattern::Host(_) | Pattern::Other => return,

@@ -6,6 +6,7 @@ use derrno_codes::{Answer, Cause, Diagnosis, Platform, Unescaped};
 
 use crate::finding::{Confidence, Evidence, Finding, Meaning, Worst};
 use crate::platform::{platform, platform_advice};
+use crate::stated::IN_DOUBT;
 
 /// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a
 /// higher-level error.
@@ -46,10 +47,16 @@ impl Finding {
             let is_errno = matches!(worst.meaning, Meaning::Status(code) if code.table_domain() == Domain::ERRNO);
             !is_errno || self.meaning.verdict().effect() != Effect::NONE
         };
+        let is_worse = self.verdict() != self.meaning.logged_verdict();
         match self.worst.filter(is_about_requests) {
-            Some(worst) if self.verdict() != self.meaning.logged_verdict() => {
-                answer.beside(worst.meaning, self.verdict())
+            Some(worst) if worst.meaning == Meaning::Notice(&IN_DOUBT) => {
+                if is_worse || answer.write.is_empty() {
+                    answer.in_doubt(self.verdict())
+                } else {
+                    answer
+                }
             }
+            Some(worst) if is_worse => answer.beside(worst.meaning, self.verdict()),
             _ => answer,
         }
     }

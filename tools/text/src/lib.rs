@@ -51,6 +51,7 @@ mod recognize;
 pub mod report;
 mod row_texts;
 mod scan;
+mod stated;
 mod stopwords;
 mod time;
 mod untrusted;

@@ -30,6 +30,7 @@ use crate::hit::{Hit, Matched, NamedSystems};
 use crate::line::{Boundary, Line, is_word};
 use crate::number_formats::has_number;
 use crate::phrases::Phrase;
+use crate::stated;
 use crate::untrusted::Untrusted;
 
 /// Long lines are processed in windows of this size. A system name affects only the matches in the
@@ -133,6 +134,13 @@ impl Recognizer {
                     if finding.is_implied() {
                         finding.confidence = finding.confidence.max(Confidence::Likely);
                     }
+                }
+                let statement = stated::statements(line)
+                    .map(|(span, doubt)| (text.place(span), doubt))
+                    .filter(|(span, _)| !untrusted.taints(span))
+                    .reduce(|(span, doubt), (_, more)| (span, doubt | more));
+                if let Some((span, doubt)) = statement {
+                    stated::add_doubt(&mut found, span, doubt);
                 }
                 return found;
             }

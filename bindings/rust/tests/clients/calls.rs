@@ -147,6 +147,10 @@ async fn bad_input_fails_before_anything_is_sent() {
             .await
             .err(),
         js.publish("a", "".into()).resume(key.clone()).await.err(),
+        js.publish("*", "".into()).resume(message.clone()).await.err(),
+        js.publish("a", "".into()).resume(resume("", None)).await.err(),
+        kv.update("*", "".into(), 1).resume(key.clone()).await.err(),
+        kv.delete("k", 0).resume(key.clone()).await.err(),
         kv.update("k", "".into(), 2).resume(key).await.err(),
         kv.create("k", "".into()).resume(message).await.err(),
         zk.settle(&elsewhere).await.err(),
@@ -155,6 +159,7 @@ async fn bad_input_fails_before_anything_is_sent() {
         let error = error.unwrap();
         assert!(error.in_doubt() && error.attempts() == 0, "{error}");
         assert!(error.resume().is_some() || error.receipt().is_some());
+        println!("logged: {error}\nlogged: {error:?}"); // the live suite passes these to `scan`
     }
 }
 
@@ -445,7 +450,9 @@ async fn a_replicated_bucket_is_refused_if_its_replicas_can_diverge() {
         assert!(error.to_string().contains(needed), "{index}: {error}");
         assert!(is_refusal(Some(error)));
         let resumed = create().resume(resume("one", Some(0))).await;
-        assert!(resumed.unwrap_err().in_doubt());
+        let error = resumed.unwrap_err();
+        assert!(error.in_doubt());
+        println!("logged: {error}");
         if ttl != "key" {
             assert!(is_refusal(kv.update("k", "".into(), 1).await.err()));
             assert!(is_refusal(kv.delete("k", 1).await.err()));
@@ -570,6 +577,7 @@ async fn a_message_whose_id_can_be_missed_is_not_resent() {
         let error = resumed().headers(headers.clone()).await.unwrap_err();
         assert!(error.in_doubt() && error.stop_reason() == StopReason::DedupWindow);
         assert!(error.to_string().contains(NAME), "{error}");
+        println!("logged: {error}");
         js.publish("HIDDEN.a", "".into())
             .headers(headers)
             .await

@@ -164,6 +164,25 @@ fn facts_change_the_verdict_but_not_the_code_column() {
 }
 
 #[test]
+fn scan_finds_the_records_that_decode_prints_as_in_doubt() {
+    // The JSON `code` has no facts, and the last code is not in any table.
+    let codes = ["nats:34+not_sent", "nats:34+resent", "0x0081:7"];
+    let records = codes.map(|text| Record::new(code(text), 0, []));
+    for option in ["--json", "--verbose"] {
+        let (lines, _) = lines(&[option], &records);
+        let file = directory("decode-scan").join("line");
+        let is_found = |line: &String| {
+            std::fs::write(&file, line).expect("written");
+            let mut scan = derrno(&["scan", "--json", "--only", "maybe_applied"]);
+            let output = scan.arg(&file).output().expect("derrno starts").stdout;
+            String::from_utf8_lossy(&output).contains("\"events\":1")
+        };
+        let found: Vec<_> = lines.iter().map(is_found).collect();
+        assert_eq!(found, [false, true, true], "{lines:?}");
+    }
+}
+
+#[test]
 fn the_fields_of_an_enum_are_printed_by_name() {
     #[derive(ToStatus)]
     #[derrno(domain = 0x81, name = "node")]
