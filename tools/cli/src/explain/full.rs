@@ -136,6 +136,13 @@ pub(super) fn unknown(text: &str, domain: Option<&str>, query: &Query<'_>) -> St
     let names_a_domain =
         |name: &&str| !name.contains([' ', '"']) && !text[name.len()..].starts_with(": ");
     if let Some(name) = domain.filter(names_a_domain) {
+        // A log line such as `rst:0x1 (POWERON_RESET)` has other punctuation, or more words.
+        let is_plain = |c: char| c.is_alphanumeric() || "_-@+. ".contains(c);
+        let code = &text[name.len() + ":".len()..];
+        let is_code = code.chars().all(is_plain) && code.split(' ').nth(2).is_none();
+        if !is_code || name.contains(|c: char| !c.is_alphanumeric() && !"_-".contains(c)) {
+            return NOT_FOUND.to_owned();
+        }
         let near = nearest(name, tables(None).map(Table::name));
         return format!("unknown domain `{name}`{near}\n`derrno list` lists them");
     }

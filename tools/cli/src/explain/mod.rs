@@ -284,7 +284,12 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     let by_name = text
         .split_once(':')
         .is_some_and(|(before, _)| Domain::by_name(before).is_some());
-    if !query.name.is_empty() && by_name {
+    // If more than a name follows the number, the text is a log line that begins with a code.
+    let is_name = |text: &str| {
+        text.chars().all(|c| c.is_alphanumeric() || c == '_')
+            || !Query::new(query.domain, text).meanings().is_empty()
+    };
+    if !query.name.is_empty() && by_name && is_name(query.name) {
         return Err(wrong_name());
     }
     let is_kind = (0..Kind::COUNT).any(|kind| Kind::from_number(kind).name() == text);

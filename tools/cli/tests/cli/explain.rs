@@ -308,6 +308,37 @@ fn every_field_describes_the_event_and_not_only_its_last_attempt() {
 }
 
 #[test]
+fn a_text_that_begins_with_a_code_and_goes_on_is_a_log_line() {
+    for rest in [
+        ": the connection was refused, so nothing was processed",
+        " x3",
+        ".",
+    ] {
+        let text = format!("errno:111@1 ECONNREFUSED{rest}");
+        let output = prints(&["explain", &text]);
+        assert!(output.starts_with("errno:111@1 ECONNREFUSED "), "{output}");
+    }
+    assert!(fails(&["explain", "zookeeper:-4 NONODE"], 2).contains("NONODE"));
+    assert!(fails(&["explain", "http:503 Bad Gateway"], 2).contains("Bad Gateway"));
+}
+
+#[test]
+fn a_log_line_without_a_code_is_not_taken_for_a_mistyped_domain() {
+    let not_found = fails(&["explain", "the weather is fine today"], 1);
+    for line in [
+        "rst:0x1 (POWERON_RESET),boot:0x13 (SPI_FAST_FLASH_BOOT)",
+        "load:0x40078000,len:13232",
+        "main.c:12 started",
+        "state:waiting for input",
+    ] {
+        assert_eq!(fails(&["explain", line], 1), not_found, "{line}");
+    }
+    for code in ["zookeper:-4", "pump:2@1+resent NoAnswer"] {
+        assert!(fails(&["explain", code], 1).contains("unknown domain"));
+    }
+}
+
+#[test]
 fn colors_are_used_only_on_a_terminal_or_on_request() {
     let with = |name: &str| {
         let output = derrno(&["explain", "-101"])
