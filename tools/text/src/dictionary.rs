@@ -107,6 +107,10 @@ impl Dictionary {
             }
             triggers.push((literal, is_key));
         };
+        // Firmware prints a custom domain as its number.
+        for table in Table::registered() {
+            add(&format!("{:#06x}:", table.domain().number()), false);
+        }
         for (keyword, _) in stated::KEYWORDS {
             add(keyword, false);
         }

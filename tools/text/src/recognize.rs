@@ -173,6 +173,7 @@ impl Recognizer {
         let mut found = Vec::new();
         // The span of the last prefix that yielded a code.
         let mut last_prefix = (0, 0);
+        let mut last_code_end = 0;
         for (pattern, span) in hits {
             match pattern {
                 Pattern::Phrase(i) => {
@@ -192,7 +193,12 @@ impl Recognizer {
                         last_prefix = (span.start, span.end);
                     }
                 }
-                Pattern::Derrno => found.extend(parse_derrno_code(&line, span)),
+                Pattern::Derrno if span.start >= last_code_end => {
+                    if let Some(finding) = parse_derrno_code(&line, span) {
+                        last_code_end = finding.span.end;
+                        found.push(finding);
+                    }
+                }
                 _ => {}
             }
         }
@@ -458,11 +464,24 @@ fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
         return None;
     }
     // `nats:34` could be a host and port, and `redis:7` an image, so the finding is sure only if it
-    // includes a name or a minus sign. Some names are digits, as in `nats_micro:503`.
+    // includes a name, a context, a fact or a minus sign. Some names are digits, as in
+    // `nats_micro:503`.
     let is_positive_number = text.starts_with(|c: char| c.is_ascii_digit())
         && !code.name().is_some_and(|name| text.starts_with(name));
+    let end = prefix.end + text.len();
+    let (before, after) = (
+        line.slice(0..prefix.start),
+        line.slice(end..line.bytes.len()),
+    );
+    // In `nats:2@10.0.0.1`, an address follows the `@`.
+    let has_context = text.contains('@') && !matches!(after, [b'.', b'0'..=b'9', ..]);
+    // On bare metal, `Debug` omits the name.
+    let is_debug =
+        (before.ends_with(b"Status(") || before.ends_with(b"Code(")) && after.starts_with(b")");
     let is_sure = is_known
-        && (text.contains(' ')
+        && (text.contains([' ', '+'])
+            || has_context
+            || is_debug
             || !is_positive_number
                 && (code.table_domain().has_symbolic_codes() || code.native() < 0));
     let confidence = if is_sure {
@@ -472,9 +491,24 @@ fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
     };
     Some(code_finding(
         code,
-        prefix.start..prefix.start + end,
+        prefix.start..end + defmt_row_len(code, after),
         Evidence::Number,
         confidence,
         false,
     ))
+}
+
+/// Returns the length of the row that defmt prints after a status with a context or facts, or 0. In
+/// `errno:111@1 (errno:111 ECONNREFUSED)`, the parentheses do not contain a second error.
+fn defmt_row_len(code: Status, after: &[u8]) -> usize {
+    let Some(row) = code.row().filter(|_| after.starts_with(b" (")) else {
+        return 0;
+    };
+    let context = format!("@{}", row.context_number());
+    let text = format!(" ({})", row.status()).replacen(&context, "", 1);
+    if after.starts_with(text.as_bytes()) {
+        text.len()
+    } else {
+        0
+    }
 }

@@ -56,6 +56,16 @@ fn defmt_prints_names_that_are_not_in_flash_and_shares_a_uart_with_frames() {
         assert_eq!(*line, format!("ERROR {code} 1000"));
     }
     assert_eq!(lines[codes.len()..], LAST_LINES);
+    // The tool doubts the first line, because an earlier copy can cause "not found".
+    for line in &lines[codes.len() + 1..] {
+        if let Some((_, effect)) = line.split_once("effect: ") {
+            let found = derrno_text::recognize(line.as_bytes());
+            assert!(
+                effect.starts_with(found[0].verdict().effect().name()),
+                "{line}"
+            );
+        }
+    }
 
     let decoded = board::decode(&serial);
     let (events, records) = (codes.len(), codes.len());

@@ -41,6 +41,14 @@ fn piped(args: &[&str], input: &[u8]) -> String {
 }
 
 #[test]
+fn a_custom_code_is_found_as_firmware_prints_it() {
+    let table = file("firmware.csv", PUMP);
+    let log = b"called `Result::unwrap()` on an `Err` value: Status(0x0081:7)\n";
+    let output = piped(&["scan", "--table", &table], log);
+    assert!(output.contains("pump:7 NO_ANSWER"), "{output}");
+}
+
+#[test]
 fn custom_codes_are_decoded_by_name() {
     let table = file("decode.csv", PUMP);
     let own = Status::new(Domain::new(0x81), 7);
