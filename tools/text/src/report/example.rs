@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use crate::Time;
 
-use crate::report::lines::{count_lines, line_at};
+use crate::lines::{count_lines, line_at};
 use crate::report::options::Options;
 use crate::report::redact::{MARGIN, redact_excerpt, redact_line};
 

@@ -4,8 +4,8 @@ use std::io::{self, ErrorKind, Read};
 
 use crate::{Scanner, last_event};
 
+use crate::lines::count_lines;
 use crate::report::input::{FailedInput, decode};
-use crate::report::lines::count_lines;
 use crate::report::options::Options;
 use crate::report::redact::printable;
 use crate::report::summary::{Block, Summary};

@@ -20,8 +20,6 @@
 
 mod example;
 mod input;
-mod level;
-mod lines;
 mod log;
 mod notes;
 mod options;
@@ -33,9 +31,9 @@ mod tally;
 mod template;
 mod timeline;
 
+pub use crate::level::Level;
 pub use example::{Example, shorten};
 pub use input::{FailedInput, decode};
-pub use level::Level;
 pub use log::Log;
 pub use notes::plural;
 pub use options::Options;

@@ -5,7 +5,7 @@ use derrno::{Effect, Severity};
 use derrno_codes::Diagnosis;
 use serde_json::{Value, json};
 
-use crate::report::level::Level;
+use crate::level::Level;
 use crate::report::log::Log;
 use crate::report::summary::Row;
 use crate::report::tally::{LANES, Series, Span};

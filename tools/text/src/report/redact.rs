@@ -7,7 +7,7 @@ mod tests;
 use std::ops::Range;
 
 use self::credentials::find_credentials;
-use crate::report::lines::line_at;
+use crate::lines::line_at;
 
 /// The replacement for a credential.
 const MASK: &str = "***";

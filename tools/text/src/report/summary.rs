@@ -9,9 +9,9 @@ use std::ops::Range;
 use crate::{Finding, Scanner, Time, time};
 use derrno::{Effect, Severity, Verdict};
 
+use crate::level::{self, Header, Level};
+use crate::lines::{count_lines, line_at};
 use crate::report::example::Location;
-use crate::report::level::{self, Header, Level};
-use crate::report::lines::{count_lines, line_at};
 use crate::report::options::Options;
 use crate::report::seen::{Key, Seen};
 use crate::report::tally::{Series, Span, Tally};

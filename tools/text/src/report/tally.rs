@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use crate::Time;
 
+use crate::level::Level;
 use crate::report::example::{Example, Location};
-use crate::report::level::Level;
 use crate::report::options::Options;
 use crate::report::timeline::Timeline;
 

@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::ops::Range;
 
-use crate::report::level::Level;
+use crate::level::Level;
 use crate::report::options::Options;
 use crate::report::redact::redact_excerpt;
 use crate::report::tally::Tally;

@@ -7,8 +7,8 @@ use std::sync::LazyLock;
 use aho_corasick::{AhoCorasick, MatchKind};
 
 use crate::event::prefix_len;
+use crate::lines::line_at;
 use crate::platform::has_esp_prefix;
-use crate::report::lines::line_at;
 
 /// The number of bytes that are searched for a level in a plain-text line and in a JSON object,
 /// respectively.
