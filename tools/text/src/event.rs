@@ -1,7 +1,8 @@
 //! Groups lines into events.
 //!
 //! An event runs from one timestamp to the next. The shape of a stack trace matters only if a log
-//! has no timestamps, or if a collector such as syslog has added one to every line.
+//! has no timestamps, or if a collector such as syslog has added one to every line. The scanner
+//! then [splits](crate::split) these events at the lines that have a level of their own.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -16,10 +17,10 @@ use crate::time::find_timestamp;
 const MAX_EVENT_LEN: usize = 64 << 10;
 
 /// The properties of a line that determine which event it belongs to.
-struct LineInfo<'a> {
+pub(crate) struct LineInfo<'a> {
     has_time: bool,
     /// Whether the line continues a stack trace, regardless of the previous line.
-    is_continuation: bool,
+    pub(crate) is_continuation: bool,
     /// The text without the timestamp and the prefix that syslog, journald or a container runtime
     /// adds.
     text: &'a [u8],
@@ -66,7 +67,7 @@ impl<'a> TimestampCache<'a> {
 }
 
 impl<'a> LineInfo<'a> {
-    fn new(line: &'a [u8], timestamps: &mut TimestampCache<'a>) -> LineInfo<'a> {
+    pub(crate) fn new(line: &'a [u8], timestamps: &mut TimestampCache<'a>) -> LineInfo<'a> {
         let has_continuation_prefix = |text: &[u8]| {
             CONTINUATION_PREFIXES
                 .iter()
@@ -137,7 +138,7 @@ impl<'a> LineInfo<'a> {
     }
 
     /// Returns `true` if this line continues a stack trace in the line above it.
-    fn continues_trace(&self, above: &LineInfo<'_>) -> bool {
+    pub(crate) fn continues_trace(&self, above: &LineInfo<'_>) -> bool {
         if self.text.starts_with(b"Traceback") {
             // Consecutive tracebacks are separate events.
             return !above.is_exception() || above.is_continuation;

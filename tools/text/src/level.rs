@@ -88,6 +88,8 @@ impl Level {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Header {
     pub(crate) level: Level,
+    /// The offset of the level, or of the JSON object that contains it.
+    start: usize,
     pub(crate) message: Range<usize>,
 }
 
@@ -117,6 +119,44 @@ pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Head
             }
         }
     })
+}
+
+/// Returns the header of a line without a timestamp, if it is the line's own and has a level of WARN
+/// or above. Only numbers, punctuation and fields in brackets may precede that level, because
+/// `PSQLException: ERROR: ...` and `[SQL: SELECT 'ERROR']` merely quote one.
+pub(crate) fn own_warning(line: &[u8]) -> Option<Header> {
+    let header = header(line).filter(|header| header.level != Level::Info)?;
+    let (before, rest) = line.split_at(header.start);
+    let (word, after) = rest.split_at(rest.iter().take_while(|b| b.is_ascii_alphabetic()).count());
+    // A single letter is a level only within the rest of its notation, which is evidence enough.
+    if word.len() == 1 || matches!(before, b"level=" | b"level=\"" | b"lvl=") {
+        return Some(header);
+    }
+    // The first byte is `None` if only color codes precede the level.
+    let (mut at, mut first, mut depth, mut has_words) = (0, None, 0, false);
+    while let Some(byte) = before.get(at) {
+        if skip_color(before, at) > at {
+            at = skip_color(before, at);
+            continue;
+        }
+        match byte {
+            b'[' => depth += 1,
+            b']' if depth == 1 => (depth, has_words) = (0, false),
+            b']' if depth > 1 => depth -= 1,
+            _ if byte.is_ascii_alphabetic() && depth == 0 => return None,
+            _ => has_words |= byte.is_ascii_alphabetic(),
+        }
+        first.get_or_insert(*byte);
+        at += 1;
+    }
+    let is_own = match first {
+        // `Error: ...` and `error: ...` are how Node.js begins a stack trace.
+        None => word.iter().all(u8::is_ascii_uppercase) || !after.starts_with(b":"),
+        // Zephyr's `<err> `, but not the `<Error><Code>` of an XML response
+        Some(b'<') => after.starts_with(b"> "),
+        Some(byte) => !has_words && matches!(byte, b'[' | b'0'..=b'9'),
+    };
+    is_own.then_some(header)
 }
 
 /// Returns the level of a line. Only the first level name is used, so `INFO status is ERROR` is not
@@ -152,9 +192,10 @@ fn parse_json(line: &[u8]) -> Option<Header> {
             _ => {
                 let inner =
                     json_value(line, "\"log\"").or_else(|| json_value(line, "\"MESSAGE\""))?;
-                let Header { level, message } = parse_text(&line[inner.clone()])?;
+                let Header { level, message, .. } = parse_text(&line[inner.clone()])?;
                 return Some(Header {
                     level,
+                    start: 0,
                     message: inner.start + message.start..inner.end,
                 });
             }
@@ -164,7 +205,11 @@ fn parse_json(line: &[u8]) -> Option<Header> {
         .iter()
         .find_map(|key| json_value(line, key))
         .unwrap_or(0..line.len());
-    Some(Header { level, message })
+    Some(Header {
+        level,
+        start: 0,
+        message,
+    })
 }
 
 /// Finds the value of a JSON key, without its quotes.
@@ -191,8 +236,9 @@ fn parse_text(line: &[u8]) -> Option<Header> {
         let before = &line[..at];
         at == 0 || !before.contains(&b'"') && (before.ends_with(b"]: ") || at == *prefix)
     };
-    let found = |level, end| Header {
+    let found = |level, start, end| Header {
         level,
+        start,
         message: message_start(line, end)..line.len(),
     };
     // `colors` is the start of the color codes that directly precede `at`.
@@ -200,9 +246,13 @@ fn parse_text(line: &[u8]) -> Option<Header> {
     while at < line.len() && (at < MAX_HEADER_LEN || at < MAX_HEADER_LEN + *prefix) {
         if line[at] == b'{' && at > 0 && starts_message(at) {
             let json = &line[at..line.len().min(at + MAX_JSON_LEN)];
-            if let Some(Header { level, message }) = parse_json(json) {
+            if let Some(Header { level, message, .. }) = parse_json(json) {
                 let message = at + message.start..at + message.end;
-                return Some(Header { level, message });
+                return Some(Header {
+                    level,
+                    start: at,
+                    message,
+                });
             }
         }
         if !line[at].is_ascii_alphanumeric() {
@@ -216,13 +266,13 @@ fn parse_text(line: &[u8]) -> Option<Header> {
         if let Some((level, len)) = parse_letter_level(&line[start..])
             && starts_message(colors)
         {
-            return Some(found(level, start + len));
+            return Some(found(level, start, start + len));
         }
         let is_first = || starts_message(colors) || is_monitor_prefix(&line[..start], *prefix);
         if let Some((level, len)) = parse_firmware_level(&line[..start], &line[start..], is_first)
             && !line[..start].contains(&b'"')
         {
-            return Some(found(level, start + len));
+            return Some(found(level, start, start + len));
         }
         at += line[at..]
             .iter()
@@ -232,10 +282,10 @@ fn parse_text(line: &[u8]) -> Option<Header> {
         if let Some(level) = level_from_name(&line[start..at]) {
             let (before, word, after) = (&line[..start], &line[start..at], &line[at..]);
             if let Some(len) = attached_field_len(before, word, after) {
-                return Some(found(level, at + len));
+                return Some(found(level, start, at + len));
             }
             if is_level(before, word, after, || starts_message(start)) {
-                return Some(found(level, at));
+                return Some(found(level, start, at));
             }
         }
         colors = at;

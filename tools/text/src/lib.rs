@@ -53,6 +53,7 @@ mod recognize;
 pub mod report;
 mod row_texts;
 mod scan;
+mod split;
 mod stated;
 mod stopwords;
 mod time;

@@ -7,6 +7,7 @@ use crate::finding::{Confidence, Finding};
 use crate::literals::Literals;
 use crate::number_formats::has_number;
 use crate::recognize::Recognizer;
+use crate::split;
 
 /// Finds the log events that contain a code or a known message. Build one `Scanner` and share it
 /// between threads.
@@ -34,8 +35,9 @@ impl Scanner {
 
     /// Calls `each` for every event in `block` that has a sure or likely finding. The callback
     /// receives the event's byte range, excluding the final newline, and its findings, with the
-    /// root cause first. An event runs until the next timestamp, for at most 64 KiB. In a log
-    /// without timestamps, it is a line together with its stack trace.
+    /// root cause first. An event runs until the next timestamp, or the next line whose own header
+    /// has a level of WARN or above, for at most 64 KiB. In a log without timestamps, it is a line
+    /// together with its stack trace.
     ///
     /// `block` should end at an event boundary; see [`last_event`](crate::last_event). An event
     /// that is split across blocks is treated as two events.
@@ -46,11 +48,13 @@ impl Scanner {
                 .map_or(from, |end| from + end + 1);
             let rest = block.get(at..).unwrap_or(&[]);
             let end = memchr::memchr(b'\n', rest).map_or(block.len(), |len| at + len);
-            let event = event_span(block, start..end.max(start), from, &mut timestamps);
-            if let Some(found) = self.likely_findings(block, event.clone()) {
-                each(event.clone(), &found);
+            let span = event_span(block, start..end.max(start), from, &mut timestamps);
+            for event in split::events(block, span.clone()) {
+                if let Some(found) = self.likely_findings(block, event.clone()) {
+                    each(event, &found);
+                }
             }
-            event.end + 1
+            span.end + 1
         });
     }
 
