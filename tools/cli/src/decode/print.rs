@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use chrono::DateTime;
 use derrno::codes::boot;
 use derrno::log::Record;
-use derrno::{Domain, Doubt, Lost};
+use derrno::{Domain, Doubt, Facts, Lost};
 use derrno_text::report::{mask_credentials, printable};
 use serde_json::json;
 
@@ -263,6 +263,10 @@ fn write_verdict(out: &mut impl Write, code: &CodeInfo) -> io::Result<()> {
     }
     match code.message.as_deref() {
         Some("") => Ok(()),
+        // The message may say that nothing was written.
+        Some(message) if verdict.in_doubt() && code.status.facts().contains(Facts::RESENT) => {
+            write!(out, ": on the last attempt, {message}")
+        }
         Some(message) => write!(out, ": {message}"),
         None if code.lacks_table => write!(
             out,

@@ -164,6 +164,24 @@ fn facts_change_the_verdict_but_not_the_code_column() {
 }
 
 #[test]
+fn the_message_of_a_resent_request_is_that_of_its_last_attempt() {
+    let codes = [
+        "errno:111@1+resent",
+        "errno:111@1",
+        "errno:111@1+resent+read",
+    ];
+    let (text, _) = lines(
+        &["--verbose"],
+        &codes.map(|text| Record::new(code(text), 0, [])),
+    );
+    let attributed: Vec<_> = text
+        .iter()
+        .map(|line| line.contains("last attempt"))
+        .collect();
+    assert_eq!(attributed, [true, false, false], "{text:?}");
+}
+
+#[test]
 fn scan_finds_the_records_that_decode_prints_as_in_doubt() {
     // The JSON `code` has no facts, and the last code is not in any table.
     let codes = ["nats:34+not_sent", "nats:34+resent", "0x0081:7"];
