@@ -13,6 +13,9 @@ use crate::stated::IN_DOUBT;
 const UNDERLYING_DOMAINS: &[Domain] =
     &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
 
+/// For example, NVS returns `EDEADLK` for foreign data in its partition.
+const ZEPHYR_ERRNO: &str = "The Zephyr subsystem that returned this number may mean something else by it, so check its documentation before you follow this advice.";
+
 impl Meaning {
     /// Explains the code or notice without a log event as context.
     #[must_use]
@@ -77,6 +80,10 @@ impl Finding {
         }
         if let Some(note) = self.note(code, platform, event) {
             answer.note = note;
+        }
+        if platform == Some(Platform::Zephyr) && code.table_domain() == Domain::ERRNO {
+            let separator = if answer.note.is_empty() { "" } else { " " };
+            answer.note.extend([separator, ZEPHYR_ERRNO]);
         }
         // The common causes of errno codes assume a Unix system.
         if platform.is_some_and(|platform| !Platform::Unix.includes(platform))
