@@ -204,7 +204,7 @@ macro_rules! clause {
     (copy) => { "you, your client or a proxy had already sent the request" };
     (step) => { "an earlier step of the request was applied" };
     (replica) => { "another replica applied the request" };
-    (commit) => { "the request included a commit" };
+    (commit) => { "the request included a commit or ran in autocommit mode" };
 }
 
 /// Indexed by the bits of the known reasons. The sentences are constants so that C can use them.

@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_f7aee59397b4
+#ifndef DERRNO_COPY_8245f290cdaa
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 
@@ -1909,7 +1909,7 @@ size_t derrno_format(char *buf, size_t size, struct derrno_status code) {
 // The sentence for each set of DERRNO_DOUBT_* bits.
 static const struct derrno_sentences_ {
     char s0[1]; char s1[86]; char s2[72]; char s3[133]; char s4[65]; char s5[126]; char s6[112]; char s7[173];
-    char s8[59]; char s9[120]; char s10[106]; char s11[167]; char s12[99]; char s13[160]; char s14[146]; char s15[207];
+    char s8[85]; char s9[146]; char s10[132]; char s11[193]; char s12[125]; char s13[186]; char s14[172]; char s15[233];
     char s16[33];
 } derrno_sentences_ = {
     .s0 = "", // 0
@@ -1920,14 +1920,14 @@ static const struct derrno_sentences_ {
     .s5 = "Nothing was written, unless you, your client or a proxy had already sent the request, or another replica applied the request.", // 5
     .s6 = "Nothing was written, unless an earlier step of the request was applied, or another replica applied the request.", // 6
     .s7 = "Nothing was written, unless you, your client or a proxy had already sent the request, or an earlier step of the request was applied, or another replica applied the request.", // 7
-    .s8 = "Nothing was written, unless the request included a commit.", // 8
-    .s9 = "Nothing was written, unless you, your client or a proxy had already sent the request, or the request included a commit.", // 9
-    .s10 = "Nothing was written, unless an earlier step of the request was applied, or the request included a commit.", // 10
-    .s11 = "Nothing was written, unless you, your client or a proxy had already sent the request, or an earlier step of the request was applied, or the request included a commit.", // 11
-    .s12 = "Nothing was written, unless another replica applied the request, or the request included a commit.", // 12
-    .s13 = "Nothing was written, unless you, your client or a proxy had already sent the request, or another replica applied the request, or the request included a commit.", // 13
-    .s14 = "Nothing was written, unless an earlier step of the request was applied, or another replica applied the request, or the request included a commit.", // 14
-    .s15 = "Nothing was written, unless you, your client or a proxy had already sent the request, or an earlier step of the request was applied, or another replica applied the request, or the request included a commit.", // 15
+    .s8 = "Nothing was written, unless the request included a commit or ran in autocommit mode.", // 8
+    .s9 = "Nothing was written, unless you, your client or a proxy had already sent the request, or the request included a commit or ran in autocommit mode.", // 9
+    .s10 = "Nothing was written, unless an earlier step of the request was applied, or the request included a commit or ran in autocommit mode.", // 10
+    .s11 = "Nothing was written, unless you, your client or a proxy had already sent the request, or an earlier step of the request was applied, or the request included a commit or ran in autocommit mode.", // 11
+    .s12 = "Nothing was written, unless another replica applied the request, or the request included a commit or ran in autocommit mode.", // 12
+    .s13 = "Nothing was written, unless you, your client or a proxy had already sent the request, or another replica applied the request, or the request included a commit or ran in autocommit mode.", // 13
+    .s14 = "Nothing was written, unless an earlier step of the request was applied, or another replica applied the request, or the request included a commit or ran in autocommit mode.", // 14
+    .s15 = "Nothing was written, unless you, your client or a proxy had already sent the request, or an earlier step of the request was applied, or another replica applied the request, or the request included a commit or ran in autocommit mode.", // 15
     .s16 = "The write may have been applied.", // 16
 };
 
