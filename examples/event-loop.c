@@ -156,7 +156,7 @@ int main(int argc, char **argv) {
     advance(&job.backoff);
     uv_run(uv_default_loop(), UV_RUN_DEFAULT);
 
-    char text[200];
+    char text[700];
     derrno_retry_format(text, sizeof text, &job.retry);
     puts(text);
     return derrno_retry_outcome(&job.retry) == DERRNO_DONE ? 0 : 1;

@@ -84,7 +84,7 @@ int main(int argc, char **argv) {
     struct derrno_zookeeper zk = {.get_handle = get_handle, .arg = argv[1]};
     zk.receipts = "/receipts";
 
-    char line[500], command[10], path[200], value[200];
+    char line[1000], command[10], path[200], value[200];
     while (fgets(line, sizeof line, stdin) != NULL) {
         if (sscanf(line, "%9s %199s %199s", command, path, value) != 3) continue;
         struct derrno_result result;
