@@ -77,11 +77,13 @@ fn full(meaning: Meaning, verdict: Verdict, answer: &Answer, warning: Option<&st
         Meaning::Status(code) => Some(code),
         Meaning::Notice(_) => None,
     };
+    // A retry loop decides from the code, and never sees the verdict of a log event.
+    let has_steps = code.is_some_and(|code| code.verdict() == verdict);
     html! {
         article.code data-effect=[(!answer.write.is_empty()).then(|| verdict.effect())] {
             h2 { (title(meaning)) }
             (sentences(answer, warning))
-            @if code.is_some() && !answer.write.is_empty() { (steps(verdict)) }
+            @if has_steps && !answer.write.is_empty() { (steps(verdict)) }
             @if let Some(row) = code.and_then(|code| code.row()) { (causes(&row, answer)) }
         }
     }

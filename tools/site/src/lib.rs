@@ -117,6 +117,21 @@ mod tests {
     }
 
     #[test]
+    fn the_next_step_is_shown_only_for_the_verdict_of_the_code() {
+        let has_steps = |input| crate::browser::explain(input).contains("class=\"steps\"");
+        for (event, code) in [
+            ("database is locked", "sqlite:5"),
+            ("ERROR:  deadlock detected", "sqlstate:40P01"),
+        ] {
+            let found = derrno_text::recognize(event.as_bytes());
+            assert_eq!(found[0].code(), Some(code.parse().unwrap()));
+            assert!(!has_steps(event), "{event}");
+            assert!(has_steps(code), "{code}");
+        }
+        assert!(has_steps("KeeperErrorCode = ConnectionLoss for /a"));
+    }
+
+    #[test]
     fn page_paths_are_unique_and_no_link_is_broken() {
         let all = super::pages();
         let mut pages: HashMap<_, _> = all
