@@ -52,7 +52,8 @@ pub unsafe extern "C" fn derrno_from_dqlite_client(
     message: *const c_char,
 ) -> derrno_status {
     // SAFETY: the caller upholds the safety contract of `new` if `rv` is 1. After any other result
-    // the message may be uninitialized or freed, but `from_client` then does not read it.
+    // the pointer may dangle, but it is then only compared with NULL: `from_client` does not read
+    // the message.
     let message = (!message.is_null()).then(|| unsafe { LazyString::new(message) });
     dqlite::from_client(rv, failure_code, message).into()
 }
