@@ -99,11 +99,10 @@ mod worker {
     use derrno_text::Scanner;
     use derrno_text::report::{Log, Options};
 
-    // SAFETY: `read` in page/worker.js writes at most `length` bytes to `to`, and returns the
-    // number written.
     #[link(wasm_import_module = "env")]
     unsafe extern "C" {
-        safe fn read(to: *mut u8, length: usize) -> usize;
+        /// Writes at most `length` bytes to `to`, and returns their number; see page/worker.js.
+        fn read(to: *mut u8, length: usize) -> usize;
     }
 
     /// The file being read by the worker.
@@ -111,7 +110,8 @@ mod worker {
 
     impl Read for File {
         fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
-            Ok(read(buffer.as_mut_ptr(), buffer.len()))
+            // SAFETY: the slice has that many writable bytes, and nothing else borrows them.
+            Ok(unsafe { read(buffer.as_mut_ptr(), buffer.len()) })
         }
     }
 
