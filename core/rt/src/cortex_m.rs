@@ -1,7 +1,7 @@
 //! The fault handler for Cortex-M.
 
 use crate::Fault;
-use crate::stack::{LAYOUT, here, read, return_slot};
+use crate::stack::{LAYOUT, here, is_exc_return, read, return_slot};
 
 const CFSR: u32 = 0xe000_ed28;
 const MMFAR: u32 = 0xe000_ed34;
@@ -14,9 +14,6 @@ const BFARVALID: u32 = 1 << 15;
 const STACKING_FAILED: u32 = 0x1010;
 const STKOF: u32 = 1 << 20;
 const LSPACT: u32 = 1;
-
-/// Every EXC_RETURN, which a handler has instead of a return address, is at least this.
-const MIN_EXC_RETURN: u32 = 0xff00_0000;
 
 // Bits of EXC_RETURN.
 const USED_PROCESS_STACK: u32 = 1 << 2;
@@ -124,7 +121,7 @@ pub fn interrupted() -> Fault {
             read(slot)
         };
         floor = slot;
-        if link >= MIN_EXC_RETURN {
+        if is_exc_return(link) {
             // The link register is the first word that a function pushes.
             let mut sp = slot + 4;
             // SAFETY: reading PSP has no side effects, and the processor has pushed its frame to

@@ -117,7 +117,8 @@ fn is_in_code(address: u32) -> bool {
     address > LAYOUT.code_start + 4 && address <= LAYOUT.code_end
 }
 
-fn is_exc_return(word: u32) -> bool {
+/// Returns whether `word` is an EXC_RETURN, which a handler has instead of a return address.
+pub(crate) fn is_exc_return(word: u32) -> bool {
     IS_ARM && word | 0x5d == 0xffff_fffd
 }
 
