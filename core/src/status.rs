@@ -43,6 +43,8 @@ pub struct Status {
     native: i32,
 }
 
+// At `opt-level = "s"`, a function that calls another is inlined across crates only if it is marked
+// `inline`. One remaining call hides the domain from `verdict()`, which then links every table.
 impl Status {
     /// A success, for a client that has no code for it. It is the `errno` domain's 0, but does not
     /// need that feature.
@@ -52,6 +54,7 @@ impl Status {
     /// domain's `from_*` adapter if it has one, because the number alone can be ambiguous. For
     /// example, a number from dqlite that looks like `SQLITE_BUSY` may be the column count of a write
     /// that was stored.
+    #[inline]
     pub const fn new(domain: Domain, native: i32) -> Status {
         Status::from_parts(domain, 0, native)
     }
@@ -60,6 +63,7 @@ impl Status {
     ///
     /// Do not use this to rebuild a status from its [`code`](Status::code): the result lacks the
     /// context and the facts, and its verdict can be less cautious.
+    #[inline]
     pub const fn from_code(code: Code) -> Status {
         Status::new(code.domain(), code.native())
     }
@@ -95,12 +99,14 @@ impl Status {
     }
 
     /// Returns the status with these facts added to those that it already has.
+    #[inline]
     pub const fn with_facts(self, facts: Facts) -> Status {
         let facts = self.facts | facts.bits();
         Status { facts, ..self }
     }
 
     /// Returns the facts about the call.
+    #[inline]
     #[must_use]
     pub const fn facts(self) -> Facts {
         Facts::from_bits(self.facts)
@@ -111,6 +117,7 @@ impl Status {
     ///
     /// If the context belongs to another domain, the number cannot be interpreted. It is then moved
     /// to [`Domain::NONE`], in which every number is [unlisted](crate::Verdict::is_unlisted).
+    #[inline]
     pub const fn with_context(self, context: Context) -> Status {
         if context.domain.number() == self.domain.number() {
             self.with_context_number(context.number)
@@ -169,6 +176,7 @@ impl Status {
     }
 
     /// Replaces the context. A number that no context of the domain can have removes it.
+    #[inline]
     pub const fn with_context_number(self, number: u16) -> Status {
         let context = context_byte(self.domain, number);
         Status { context, ..self }
@@ -176,6 +184,7 @@ impl Status {
 
     /// Sets the context to an HTTP status from 400 to 599, and removes it for any other number.
     /// Only JetStream and Fauna have such contexts; in any other domain, this removes the context.
+    #[inline]
     pub const fn with_http_status(self, http_status: u16) -> Status {
         self.with_context_number(match http_status {
             400..=599 => http_status,
@@ -285,6 +294,7 @@ impl Context {
 /// assert_eq!(verdict.effect(), Effect::MAYBE_APPLIED);
 /// assert!(verdict.may_retry(Operation::IDEMPOTENT));
 /// ```
+#[inline]
 pub const fn no_response() -> Status {
     Status::new(Domain::ERRNO, NO_RESPONSE)
 }
