@@ -1,5 +1,6 @@
 //! errno for distributed systems: every error code of NATS, ZooKeeper, dqlite, Kafka, PostgreSQL,
-//! gRPC, HTTP and [more](codes), classified in constant time and without allocation.
+//! gRPC, HTTP and [more](codes), classified in constant time. The crate is `no_std`, and never
+//! allocates.
 //!
 //! Handling an error takes three steps:
 //!
