@@ -7,7 +7,7 @@ EMBASSY = $(abspath $(FIRMWARE))/embassy
 .PHONY: firmware
 firmware: $(BUILD)/renode/done ## run an STM32F4 in Rust that panics, hangs and loses power, and print its log
 	@$(SETUP) embassy
-	@$(SETUP) $(call build_std,$(NUCLEO))
+	@$(SETUP) $(call add_targets,$(NUCLEO))
 	@$(MAKE) -s $(TOOLS)/bin/flip-link
 	@echo "building the firmware and running it in Renode; the first build takes a few minutes" >&2
 	@cd examples/firmware-embassy && PATH="$$PATH:$(abspath $(TOOLS))/bin" CARGO_TARGET_DIR=$(EMBASSY) \

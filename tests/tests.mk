@@ -103,17 +103,17 @@ compare: ## list the new, removed and renamed codes of SYSTEM, in its pinned pac
 PYTHON = $(BUILD)/python
 PIP_INSTALL = -m pip install -q --disable-pip-version-check --no-compile --no-deps
 WHEEL = $(BUILD)/wheels/derrno-*.whl
-CROSS_TARGETS = thumbv6m-none-eabi thumbv7m-none-eabi thumbv7em-none-eabihf riscv32imac-unknown-none-elf riscv32imc-unknown-none-elf \
-	x86_64-pc-windows-gnu $(WASM)
+BOARD_TARGETS = thumbv6m-none-eabi thumbv7m-none-eabi thumbv7em-none-eabihf riscv32imac-unknown-none-elf
+OTHER_TARGETS = riscv32imc-unknown-none-elf x86_64-pc-windows-gnu $(WASM)
 
 setup-test: ## install the dependencies of `make test`, so that you can run single tests with cargo
 	@$(SETUP) test
-	@$(SETUP) $(call build_std,thumbv7m-none-eabi)
+	@$(SETUP) $(call add_targets,thumbv7m-none-eabi)
 	@$(MAKE) -s lib wheel
 	$(PYTHON)/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
 
 setup-verify: setup-test setup-servers ## install the dependencies of `make verify`
-	@$(SETUP) verify $(call build_std,$(CROSS_TARGETS))
+	@$(SETUP) verify $(call add_targets,$(BOARD_TARGETS)) $(call build_std,$(OTHER_TARGETS))
 	@$(SETUP) --into $(BUILD)/rust-1.85 oldest-rust
 	@$(SETUP) --into $(FIRMWARE)/lua lua-source
 	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node printers)) \

@@ -1,4 +1,4 @@
-"""Tests the setup scripts and `make install` against stubs for id, sudo, apt-get, rustc and cargo.
+"""Tests the setup scripts and `make install` against stubs for id, sudo, apt-get and Rust's tools.
 Nothing is installed on the machine.
 """
 
@@ -48,6 +48,13 @@ class Sandbox(unittest.TestCase):
             timeout=60,
         )
 
+    def terminal(self, typed):
+        keyboard, terminal = pty.openpty()
+        self.addCleanup(os.close, keyboard)
+        self.addCleanup(os.close, terminal)
+        os.write(keyboard, typed)
+        return terminal
+
 
 class Consent(Sandbox):
     def setUp(self):
@@ -62,11 +69,7 @@ class Consent(Sandbox):
         self.stub("id", "echo 1000")
 
     def reply(self, text):
-        keyboard, terminal = pty.openpty()
-        self.addCleanup(os.close, keyboard)
-        self.addCleanup(os.close, terminal)
-        os.write(keyboard, text)
-        return self.script("debian", "test", stdin=terminal)
+        return self.script("debian", "test", stdin=self.terminal(text))
 
     def assert_installed(self, result):
         self.assertEqual(result.returncode, 0, result.stderr)
@@ -159,6 +162,40 @@ class CrossToolchain(Sandbox):
             ["usr/bin/cargo build -Zbuild-std=core --target thumbv6m-none-eabi"],
         )
         self.assertEqual(self.calls("cargo"), [])
+
+    def add(self, target="thumbv6m-none-eabi", **options):
+        """Returns whether the setup can do without Debian's toolchain."""
+        result = self.script("cross-cargo", "--add", target, **options)
+        self.assertEqual(result.stdout, "", "make would take this for a package group")
+        return result.returncode == 0
+
+    def stub_rustup(self, user):
+        self.stub("id", f"echo {user}")
+        (self.home / "thumbv6m-none-eabi").mkdir()
+        self.stub("rustup", f'echo added; : > "{self.home}/$3/libcore-0.rlib"')
+
+    def test_root_adds_a_missing_target_without_asking(self):
+        self.stub_rustup(user=0)
+        self.assertTrue(self.add("thumbv7m-none-eabi"))
+        self.assertTrue(self.add())
+        self.assertEqual(self.calls("rustup"), ["rustup target add thumbv6m-none-eabi"])
+
+    def test_another_user_must_confirm_a_target(self):
+        self.stub_rustup(user=1000)
+        (self.home / "yes").write_text("y\n")
+        with open(self.home / "yes") as redirected:
+            for stdin in redirected, self.terminal(b"n\n"), self.terminal(b"\n"):
+                self.assertFalse(self.add(stdin=stdin))
+        self.assertEqual(self.calls("rustup"), [])
+        self.assertTrue(self.add(stdin=self.terminal(b"y\n")))
+
+    def test_debians_toolchain_is_needed_if_rustup_does_not_provide_the_target(self):
+        self.stub("id", "echo 0")
+        self.assertFalse(self.add())
+        # rustup also succeeds if the default compiler is not one of its own.
+        for status in 1, 0:
+            self.stub("rustup", f"exit {status}")
+            self.assertFalse(self.add())
 
 
 class Installation(Sandbox):
