@@ -3,15 +3,23 @@
 use crate::measure::{FLOOR, Group, MODES, Measurement, Mode};
 
 const WIDTH: f64 = 900.0;
-const HEIGHT: f64 = 420.0;
+const HEADER_HEIGHT: f64 = 62.0;
+const ROW_HEIGHT: f64 = 320.0;
+const HEIGHT: f64 = HEADER_HEIGHT + ROW_HEIGHT * MIXES.len() as f64;
 const MARGIN: f64 = 18.0;
 const LINE_HEIGHT: f64 = 14.0;
-// The plot area within each of the two panels.
+// The plot area within each panel.
 const LEFT: f64 = 48.0;
 const RIGHT: f64 = 342.0;
-const TOP: f64 = 104.0;
-const BOTTOM: f64 = 372.0;
+const TOP: f64 = 60.0;
+const BOTTOM: f64 = 274.0;
 const MAX_GRID_LINES: f64 = 8.0;
+
+/// The mix and the heading of each row of panels.
+const MIXES: [(&str, &str); 2] = [
+    ("skewed", "Skewed mix: one code dominates"),
+    ("uniform", "Uniform mix: all codes are equally likely"),
+];
 
 /// The name, color, width and dash pattern of each line. Later lines are drawn on top.
 const LINES: [(&str, &str, f64, &str); 7] = [
@@ -25,13 +33,19 @@ const LINES: [(&str, &str, f64, &str); 7] = [
 ];
 
 const TITLE: &str = "From an error number to its verdict";
-const SUBTITLE: &str = "Nanoseconds per lookup, by the number of codes in the table. \
-                        All codes are equally likely. Lower is better.";
+const SUBTITLE: &str =
+    "Nanoseconds per lookup, by the number of codes in the table. Lower is better.";
 
 pub(crate) fn svg(results: &[Measurement]) -> String {
-    let tables: Vec<_> = (results.iter())
-        .filter(|result| result.case.group == Group::Number && result.mix == "uniform")
-        .collect();
+    let rows = MIXES.map(|(mix, _)| {
+        let numbers = (results.iter()).filter(|result| result.case.group == Group::Number);
+        Vec::from_iter(numbers.filter(|result| result.mix == mix))
+    });
+    let times = rows.iter().flatten().flat_map(|table| {
+        let both = move |name| MODES.map(|(mode, _)| table.time(name, mode));
+        table.implementations().flat_map(both).flatten()
+    });
+    let slowest = times.fold(1.0, f64::max);
     // An image cannot see the theme of the page that shows it, so it has its own background.
     let mut svg = format!(
         "<svg xmlns='http://www.w3.org/2000/svg' width='{WIDTH}' height='{HEIGHT}' \
@@ -41,34 +55,42 @@ pub(crate) fn svg(results: &[Measurement]) -> String {
     );
     svg += &text(MARGIN, 30.0, "font-size='18' font-weight='bold'", TITLE);
     svg += &text(MARGIN, 51.0, "", SUBTITLE);
+    for (i, ((_, heading), tables)) in MIXES.into_iter().zip(&rows).enumerate() {
+        let (y, row) = (
+            HEADER_HEIGHT + ROW_HEIGHT * i as f64,
+            row(heading, tables, slowest),
+        );
+        svg += &format!("<g transform='translate(0 {y})'>\n{row}</g>\n");
+    }
+    svg + "</svg>\n"
+}
+
+/// Draws one mix, with a panel for each mode.
+fn row(heading: &str, tables: &[&Measurement], slowest: f64) -> String {
+    let mut svg = text(MARGIN, MARGIN, "font-size='15' font-weight='bold'", heading);
     for ((mode, name), x) in MODES.into_iter().zip([0.0, WIDTH / 2.0]) {
         let title = match mode {
             Mode::Throughput => format!("{name}: independent lookups"),
             Mode::Latency => format!("{name}: each lookup depends on the previous one"),
         };
-        let title = text(MARGIN, TOP - MARGIN, "font-weight='bold'", &title);
-        let panel = Panel::new(&tables, mode);
+        let title = text(MARGIN, TOP - MARGIN, "", &title);
+        let panel = Panel::new(tables, mode, slowest);
         let (axes, lines, labels) = (panel.axes(), panel.lines(), panel.labels());
         svg += &format!("<g transform='translate({x})'>\n{title}{axes}{lines}{labels}</g>\n");
     }
-    svg + "</svg>\n"
+    svg
 }
 
 struct Panel<'a> {
     tables: &'a [&'a Measurement],
     mode: Mode,
-    /// The nanoseconds between grid lines, and at the top. Both panels have the same scale.
+    /// The nanoseconds between grid lines, and at the top. All panels have the same scale.
     step: f64,
     limit: f64,
 }
 
 impl<'a> Panel<'a> {
-    fn new(tables: &'a [&'a Measurement], mode: Mode) -> Self {
-        let times = tables.iter().flat_map(|table| {
-            let both = move |name| MODES.map(|(mode, _)| table.time(name, mode));
-            table.implementations().flat_map(both).flatten()
-        });
-        let slowest = times.fold(1.0, f64::max);
+    fn new(tables: &'a [&'a Measurement], mode: Mode, slowest: f64) -> Self {
         let step = (slowest / MAX_GRID_LINES / 5.0).ceil() * 5.0;
         let limit = (slowest / step).ceil() * step;
         Panel {
