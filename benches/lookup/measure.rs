@@ -49,7 +49,7 @@ impl Group {
     }
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Mode {
     /// The calls are independent, so the CPU overlaps them.
     Throughput,

@@ -3,7 +3,7 @@
 use serde_json::{Map, json};
 
 use crate::decisions::{FULL_VERDICT, ONE_QUESTION};
-use crate::measure::{FLOOR, Group, Measurement, Mode, Task, drift};
+use crate::measure::{FLOOR, Group, MODES, Measurement, Mode, Task, drift};
 
 /// Times within this factor of the best one count as a tie.
 const TIE: f64 = 1.05;
@@ -11,19 +11,21 @@ const TIE: f64 = 1.05;
 /// Returns the contents of RESULTS.md.
 pub(crate) fn page(results: &[Measurement]) -> String {
     format!(
-        "# Benchmark results\n\n{}\n\
+        "# Benchmark results\n\nThe counts are cases. A retry decision has no latency.\n\n{}\n\
          ![Time per lookup by table size, for derrno and its alternatives](lookup.svg)\n\n\
          `make bench OPTIONS='--save benches'` wrote this page; do not edit it.\n\
          [The tutorial](../docs/BENCHMARKS.md) explains the rows, the columns and the method.\n\n{}",
-        summary(results),
+        MODES
+            .map(|(mode, name)| summary(results, mode, name))
+            .join("\n"),
         markdown(results, Task::Warm)
     )
 }
 
-/// Compares derrno's throughput with that of its closest rivals, over all cases of a group.
-fn summary(results: &[Measurement]) -> String {
+/// Compares derrno with its closest rivals in one mode, over all cases of a group.
+fn summary(results: &[Measurement], mode: Mode, title: &str) -> String {
     let headings = [
-        "derrno against",
+        &format!("{title}: derrno against"),
         "faster",
         "level",
         "slower",
@@ -47,10 +49,12 @@ fn summary(results: &[Measurement]) -> String {
         (Group::Name, "match", "name to code: `match`"),
         (Group::Name, "hashbrown", "name to code: hashbrown"),
     ] {
+        if !group.modes().iter().any(|(reported, _)| *reported == mode) {
+            continue;
+        }
         let cases = results.iter().filter(|result| result.case.group == group);
-        let mut ratios = Vec::from_iter(cases.filter_map(|case| {
-            Some(case.time("derrno", Mode::Throughput)? / case.time(rival, Mode::Throughput)?)
-        }));
+        let ratio = |case: &Measurement| Some(case.time("derrno", mode)? / case.time(rival, mode)?);
+        let mut ratios = Vec::from_iter(cases.filter_map(ratio));
         ratios.sort_by(f64::total_cmp);
         let faster = ratios.iter().filter(|ratio| **ratio * TIE < 1.0).count();
         let slower = ratios.iter().filter(|ratio| **ratio > TIE).count();
@@ -63,10 +67,7 @@ fn summary(results: &[Measurement]) -> String {
         ));
         rows.push(row);
     }
-    format!(
-        "The counts are cases, compared by throughput.\n\n{}",
-        align(rows)
-    )
+    align(rows)
 }
 
 pub(crate) fn markdown(results: &[Measurement], task: Task) -> String {
