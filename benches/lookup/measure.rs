@@ -66,8 +66,9 @@ pub(crate) trait Lookup<K> {
     fn pass(&self, mode: Mode, keys: &[K]) -> u32;
 }
 
-/// A copy of a function for each loop. The compiler inlines a closure that has only one caller, so
-/// no implementation pays for a call that the benchmark added.
+/// A copy of a function for each loop, because the compiler inlines a closure that has only one
+/// caller. What the closure calls still has several callers, so phf and `HashMap` pay for a call to
+/// SipHash that a program with a single lookup would inline.
 pub(crate) struct Copies<T, L>(pub(crate) T, pub(crate) L);
 
 /// Turns a closure into a [`Lookup`].
