@@ -13,7 +13,6 @@ import pathlib
 import platform
 import socket
 import statistics
-import subprocess
 import sys
 import tempfile
 import threading
@@ -62,13 +61,12 @@ def async_timer(call, count=CALLS, clock=time.thread_time):
     return lambda: wait(measure())
 
 
-def table(title, cases, unit="µs"):
+def table(title, cases):
     """Prints the median of each case, and its ratio to the first case with the quartiles."""
     rounds = [[measure() for measure in cases.values()] for _ in range(ROUNDS + 1)][1:]
-    scale = {"µs": 1e6, "ms": 1e3}[unit]
-    print(f"\n| {title} | {unit} | ratio | quartiles |\n| --- | --- | --- | --- |")
+    print(f"\n| {title} | µs | ratio | quartiles |\n| --- | --- | --- | --- |")
     for column, name in enumerate(cases):
-        cost = statistics.median(times[column] for times in rounds) * scale
+        cost = statistics.median(times[column] for times in rounds) * 1e6
         low, ratio, high = statistics.quantiles(times[column] / times[0] for times in rounds)
         spread = f"{low:.2f} to {high:.2f}" if column else ""
         print(f"| {name} | {cost:.1f} | {ratio:.2f} | {spread} |", flush=True)
@@ -146,14 +144,6 @@ def classification():
         "nats-py's `APIError`, 4 frames": lambda: derrno.from_error(conflict),
     }
     table("classifying an exception", {name: timer(call) for name, call in cases.items()})
-
-
-def imports():
-    def importer(name):
-        script = f"from time import process_time as t; a = t(); import {name}; print(t() - a)"
-        return lambda: float(subprocess.check_output([sys.executable, "-c", script]))
-
-    table("import", {name: importer(name) for name in ("tenacity", "backoff", "derrno")}, "ms")
 
 
 def against(name, bare, wrapped, make_timer, traffic):
@@ -272,13 +262,12 @@ Python {platform.python_version()} on {os.cpu_count()} cores, at a load average 
 {os.getloadavg()[0]:.0f}.
 
 The cases of a table take turns for {ROUNDS} rounds. The time is their median, and the ratio
-compares a case with the first of its table in the same round. The first four tables count CPU time,
-and their wrappers have a client that answers at once. The last counts elapsed time, with one
+compares a case with the first of its table in the same round. The first three tables count CPU
+time, and their wrappers have a client that answers at once. The last counts elapsed time, with one
 server on loopback. A `create` in a bucket reads the key first, and a write to ZooKeeper then
 deletes its receipt.""")
 successes()
 classification()
-imports()
 print("""
 | on a healthy server | bare client, µs | derrno, µs | ratio | quartiles | \
 bare client's round trips | derrno's round trips |
