@@ -128,7 +128,8 @@ func (p *publication) send(ctx context.Context) (*jetstream.PubAck, error) {
 	if p.isInDoubt && !p.hasWindow { // a healthy publish does not need the window
 		var err error
 		if p.window, err = p.js.findWindow(ctx, p.message.Subject, p.began); err != nil {
-			return nil, call.Unsent(fmt.Errorf("%w: %w", errUnknownWindow, err))
+			err = fmt.Errorf("derrno: the message was not resent (%[2]w): %[1]w", errUnknownWindow, err)
+			return nil, call.Unsent(err)
 		}
 		p.hasWindow = true
 	}
@@ -176,6 +177,6 @@ func (p *publication) mayHideID() bool {
 	return false
 }
 
-var errUnknownWindow = errors.New("derrno: the message was not resent; set DedupWindow or, unless " +
-	"the subject is mapped, permit $JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*; cannot read the " +
-	"stream's duplicate window")
+var errUnknownWindow = errors.New("the stream's window could not be read; the server may be down; " +
+	"if it was up, set `DedupWindow`, or, unless the subject is mapped, permit " +
+	"$JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*")

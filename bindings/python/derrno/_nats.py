@@ -265,9 +265,9 @@ class _UnknownWindow(Exception):
 
     def __init__(self, failure: Exception) -> None:
         super().__init__(
-            "the message was not resent, because its stream's window could not be read "
-            f"({failure!r}); pass dedup_window to JetStream, or, unless the subject is mapped, "
-            "permit $JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*"
+            f"the message was not resent ({failure!r}): the stream's window could not be read; "
+            "the server may be down; if it was up, set `dedup_window`, or, unless the subject is "
+            "mapped, permit $JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*"
         )
         self.derrno_status = Call(Facts.NOT_SENT.value, is_ready_made=True).status(failure)
 

@@ -432,9 +432,9 @@ static inline struct derrno_result derrno_publish_run_(const struct derrno_jetst
     result = derrno_retry_result(&retry);
     if (lacks_window) {
         result.stop_reason = DERRNO_STOP_DEDUP_WINDOW;
-        result.note = "the stream's window could not be read: set `dedup_window_ms`, or, unless "
-                      "the subject is mapped, permit $JS.API.STREAM.NAMES and "
-                      "$JS.API.STREAM.INFO.*";
+        result.note = "the stream's window could not be read; the server may be down; if it was "
+                      "up, set `dedup_window_ms`, or, unless the subject is mapped, permit "
+                      "$JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*";
     }
     return result;
 }

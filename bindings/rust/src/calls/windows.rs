@@ -86,9 +86,9 @@ impl Windows {
 impl Failure {
     fn to_setback(&self) -> Setback {
         let note = format!(
-            "the message was not resent, because its stream's window could not be read ({}); set \
-             `dedup_window` on the wrapper, or, unless the subject is mapped, permit \
-             $JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*",
+            "the message was not resent ({}): the stream's window could not be read; the server \
+             may be down; if it was up, set `dedup_window`, or, unless the subject is mapped, \
+             permit $JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*",
             self.text
         );
         let setback = Setback::new(self.status, self.text.clone()).unsent();

@@ -97,8 +97,8 @@ final class Windows {
     private static Stop unknown(Exception failure) {
         return new Stop(
                 StopReason.DEDUP_WINDOW,
-                "the stream's window could not be read; state it "
-                        + "with withDedupWindow, or, unless the subject is mapped, permit "
+                "the stream's window could not be read; the server may be down; if it was up, "
+                        + "set `withDedupWindow`, or, unless the subject is mapped, permit "
                         + "$JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*",
                 failure);
     }
