@@ -226,6 +226,16 @@ fn a_distinctive_errno_name_counts_at_the_end_of_a_line() {
 fn an_errno_name_overrides_the_number_of_another_platform() {
     let line = "Error recv errno=54 ECONNRESET";
     assert_scanned(line, "errno:ECONNRESET", Effect::MAYBE_APPLIED);
+    let line = "Error recv errno=54 (ECONNRESET)";
+    assert_scanned(line, "errno:ECONNRESET", Effect::MAYBE_APPLIED);
+    let line = "Error recv errno 116 (ETIMEDOUT)";
+    assert_scanned(line, "errno:ETIMEDOUT", Effect::MAYBE_APPLIED);
+}
+
+#[test]
+fn an_errno_number_that_agrees_with_its_name_keeps_its_context() {
+    let line = "connect: errno 111 (ECONNREFUSED)";
+    assert_scanned(line, "errno:ECONNREFUSED", Effect::NOT_APPLIED);
 }
 
 #[test]

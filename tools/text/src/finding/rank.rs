@@ -13,7 +13,8 @@ use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
 use crate::syntax::line::has_any;
 
 /// Returns the best finding for each code and notice among `all` the matches in `text`, ranked.
-pub(crate) fn rank(text: &[u8], all: Vec<Finding>) -> Vec<Finding> {
+pub(crate) fn rank(text: &[u8], mut all: Vec<Finding>) -> Vec<Finding> {
+    drop_foreign_errno_numbers(text, &mut all);
     if all.len() < 2 {
         return all;
     }
@@ -37,6 +38,25 @@ pub(crate) fn rank(text: &[u8], all: Vec<Finding>) -> Vec<Finding> {
     spread_worst(text, &mut found, &all);
     doubt_shared_texts(&mut found);
     found
+}
+
+/// Drops a bare errno number if the name in parentheses after it belongs to another code. In
+/// `errno 116 (ETIMEDOUT)`, the number is not Linux's. A number that agrees with the name is kept,
+/// because it may have a context that the name lacks.
+fn drop_foreign_errno_numbers(text: &[u8], all: &mut Vec<Finding>) {
+    let errno = |finding: &Finding, evidence| {
+        let code = finding.code().filter(|_| finding.evidence == evidence)?;
+        (code.table_domain().system() == "errno").then(|| code.code())
+    };
+    let names: BTreeMap<_, _> = (all.iter())
+        .filter_map(|name| Some((name.span.start, errno(name, Evidence::Name)?)))
+        .filter(|(start, _)| matches!(text.get(..*start), Some([.., b'0'..=b'9', b' ', b'('])))
+        .collect();
+    all.retain(|number| {
+        let name = names.get(&(number.span.end + " (".len()));
+        let codes = errno(number, Evidence::Number).zip(name);
+        number.confidence == Confidence::Sure || codes.is_none_or(|(code, name)| code == *name)
+    });
 }
 
 /// Lowers the confidence in a message that several rows of a system share, because it cannot tell
