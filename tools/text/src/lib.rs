@@ -1,7 +1,7 @@
 //! Finds derrno's error codes in log lines.
 //!
 //! Errors are usually available only as text, such as a wrapped Go error, a Java exception or a
-//! server log line. [`recognize`] finds the codes in such a line, and reports the position,
+//! server log line. [`recognize()`] finds the codes in such a line, and reports the position,
 //! evidence and confidence of each. The [`report`] module summarizes whole logs.
 //!
 //! ```
