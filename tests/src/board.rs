@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use derrno::log::Record;
 
+use crate::block;
 use crate::elf::Elf;
 use crate::workspace::{missing, prepared, read, root, run, scratch, stdout, tool};
 
@@ -165,6 +166,23 @@ pub fn cross_cargo(triple: &str, subcommand: &str) -> Command {
         .env("CARGO_PROFILE_CLIB_OPT_LEVEL", "s");
     cargo.env("DEFMT_LOG", "info");
     cargo
+}
+
+/// Like [`block::check`], for a table that depends on the Rust compiler. The guides give the figures
+/// of rustup's toolchain, so with the fallback in tests/setup/cross-cargo, this only prints a note.
+pub fn check_measured(path: &str, name: &str, table: &str, matches: impl Fn(&str, &str) -> bool) {
+    let mut has_targets = Command::new(root("tests/setup/cross-cargo"));
+    has_targets
+        .arg("--has")
+        .args(BOARDS.iter().map(|board| board.target));
+    if has_targets.status().expect("the script runs").success() {
+        block::check(path, name, table, matches);
+    } else {
+        let note = format!("{path}, {name}: not compared, because rustup's targets are missing\n");
+        // The test harness would hide the output of `eprintln!`.
+        let written = std::io::stderr().write_all(note.as_bytes());
+        written.expect("stderr is writable");
+    }
 }
 
 /// Builds libderrno.a for another target and returns its path.
@@ -345,7 +363,7 @@ pub fn programs(directory: &str) -> Vec<String> {
 pub fn assert_expected_output(board: &Board, directory: &str, name: &str, program: &Path) {
     let text = format!("{directory}/{name}.txt");
     let output = board.run(program).text(program);
-    if crate::block::write_mode() && output != read(&text) {
+    if block::write_mode() && output != read(&text) {
         std::fs::write(root(&text), &output).expect("the file is writable");
     }
     assert_eq!(

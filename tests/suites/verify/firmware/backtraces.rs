@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 
 use derrno::log::Record;
 use derrno_tests::block;
-use derrno_tests::board::{BOARDS, Board};
+use derrno_tests::board::{BOARDS, Board, check_measured};
 use derrno_tests::c::vendor;
 use derrno_tests::cargo::crate_source;
 use derrno_tests::workspace::{embedded_tools, prepared, root, run, scratch, stdout};
@@ -218,7 +218,7 @@ fn the_callers_are_those_on_a_shadow_stack() {
     assert!(lua_shares.iter().sum::<usize>() >= MIN_MEAN_PERCENT * lua_shares.len());
     // Any change to the code changes which instructions are sampled.
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= 8);
-    block::check("docs/FIRMWARE-REFERENCE.md", "shadow", &table, near);
+    check_measured("docs/FIRMWARE-REFERENCE.md", "shadow", &table, near);
 }
 
 /// The programs call through pointers, and each boot leaves its frames to the next.

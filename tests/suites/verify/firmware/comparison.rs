@@ -1,7 +1,7 @@
 //! Measures derrno and the crates that docs/FIRMWARE-REFERENCE.md compares it with.
 
 use derrno_tests::block;
-use derrno_tests::board::{BOARDS, cross_cargo, target};
+use derrno_tests::board::{BOARDS, check_measured, cross_cargo, target};
 use derrno_tests::elf::Elf;
 use derrno_tests::workspace::{root, run};
 
@@ -43,5 +43,5 @@ fn sizes_match_the_guide_and_an_unused_message_links_nothing() {
     }
     println!("{table}");
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= 32 + now / 20);
-    block::check("docs/FIRMWARE-REFERENCE.md", "comparison", &table, near);
+    check_measured("docs/FIRMWARE-REFERENCE.md", "comparison", &table, near);
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno_tests::board::{BOARDS, c_compiler};
+use derrno_tests::board::{BOARDS, c_compiler, check_measured};
 use derrno_tests::c::{vendor, vendored};
 use derrno_tests::elf::Elf;
 use derrno_tests::trace::Cost;
@@ -115,5 +115,5 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
         );
     }
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 20);
-    block::check("docs/FIRMWARE-REFERENCE.md", "log-cost", &table, near);
+    check_measured("docs/FIRMWARE-REFERENCE.md", "log-cost", &table, near);
 }

@@ -7,7 +7,7 @@ use derrno_tests::block;
 use derrno_tests::catalog::code_count;
 use derrno_tests::workspace::{root, run, scratch, target_path};
 
-use derrno_tests::board::{BOARDS, Board, cross_cargo};
+use derrno_tests::board::{BOARDS, Board, check_measured, cross_cargo};
 use derrno_tests::elf::Elf;
 
 /// Each program's name, its description, and the maximum number of bytes that it may add to an
@@ -97,16 +97,17 @@ fn table(sizes: &[[u64; BOARDS.len()]]) -> String {
     text + "\n"
 }
 
-/// Compares a block in docs/FIRMWARE-REFERENCE.md with the measurements, allowing for small
-/// differences between compiler releases.
+const GUIDE: &str = "docs/FIRMWARE-REFERENCE.md";
+
+/// Allows for small differences between compiler releases.
+fn is_near(shown: u64, now: u64) -> bool {
+    shown.abs_diff(now) <= 32 + now / 20
+}
+
+/// Compares a block in the guide with the measurements of Rust programs.
 fn check_guide_block(name: &str, table: &str) {
     println!("{table}");
-    block::check(
-        "docs/FIRMWARE-REFERENCE.md",
-        name,
-        table,
-        block::with_tolerance(|shown, now| shown.abs_diff(now) <= 32 + now / 20),
-    );
+    check_measured(GUIDE, name, table, block::with_tolerance(is_near));
 }
 
 /// The lookup functions in the `cost` program.
@@ -234,7 +235,7 @@ fn instruction_counts_match_the_documentation() {
     table += "\n";
     println!("{table}");
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= 2 + shown / 20);
-    block::check("benches/counts/README.md", "boards", &table, near);
+    check_measured("benches/counts/README.md", "boards", &table, near);
 }
 
 #[test]
@@ -438,14 +439,13 @@ fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
     let flash = elf.flash_bytes();
     let [report, poll] = ["derrno_request_report_failure", "derrno_request_poll"]
         .map(|name| stack_usage(&graph, &derrno_tests::headers::symbol(name)));
-    check_guide_block(
-        "engine-c",
-        &format!(
-            "| the C retry state machine on a Cortex-M0 | bytes |\n| --- | --- |\n\
-             | flash, including the `retry_after` parsers | {flash} |\n\
-             | stack for a report | {report} |\n| stack for a poll | {poll} |\n"
-        ),
+    let table = format!(
+        "| the C retry state machine on a Cortex-M0 | bytes |\n| --- | --- |\n\
+         | flash, including the `retry_after` parsers | {flash} |\n\
+         | stack for a report | {report} |\n| stack for a poll | {poll} |\n"
     );
+    println!("{table}");
+    block::check(GUIDE, "engine-c", &table, block::with_tolerance(is_near));
     assert!(flash <= 3300, "{flash} bytes of flash");
     assert!(
         report.max(poll) <= 160,

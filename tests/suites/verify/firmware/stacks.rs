@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use derrno_tests::block;
-use derrno_tests::board::{BOARDS, C_BOARD, M33_BOARD, c_compiler, records};
+use derrno_tests::board::{BOARDS, C_BOARD, M33_BOARD, c_compiler, check_measured, records};
 use derrno_tests::c::{vendor_for, vendored, write};
 use derrno_tests::workspace::{root, run, scratch};
 use serde_json::Value;
@@ -160,5 +160,5 @@ fn stack_usage_matches_the_guide() {
     }
     println!("{table}");
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 10);
-    block::check("docs/FIRMWARE-REFERENCE.md", "log-stack", &table, near);
+    check_measured("docs/FIRMWARE-REFERENCE.md", "log-stack", &table, near);
 }

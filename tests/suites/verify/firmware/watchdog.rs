@@ -4,7 +4,7 @@ use std::path::Path;
 
 use derrno::codes::boot;
 use derrno_tests::block;
-use derrno_tests::board::{BOARDS, records};
+use derrno_tests::board::{BOARDS, check_measured, records};
 use derrno_tests::c::write;
 use derrno_tests::workspace::scratch;
 
@@ -67,5 +67,5 @@ fn an_early_reset_loses_only_the_callers_of_a_hang() {
     }
     println!("{table}");
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 10);
-    block::check("docs/FIRMWARE-REFERENCE.md", "watchdog", &table, near);
+    check_measured("docs/FIRMWARE-REFERENCE.md", "watchdog", &table, near);
 }
