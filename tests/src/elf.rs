@@ -73,12 +73,13 @@ impl Elf {
         self.flash().map(|section| section.size()).sum()
     }
 
-    /// Returns the total size of the symbols whose names end with `suffix`.
-    pub fn symbol_bytes(&self, suffix: &str) -> u64 {
+    /// Returns the size of `main`, including the function in which `cortex-m-rt` puts its body.
+    pub fn main_bytes(&self) -> u64 {
+        let is_main = |name: &str| name == "main" || name.contains("__cortex_m_rt_main");
         let named = self
             .0
             .symbols()
-            .filter(|symbol| symbol.name().is_ok_and(|name| name.ends_with(suffix)));
+            .filter(|symbol| symbol.name().is_ok_and(is_main));
         named.map(|symbol| symbol.size()).sum()
     }
 

@@ -67,7 +67,7 @@ fn measure() -> Vec<[u64; BOARDS.len()]> {
             let program = |name| Elf::read(&board.build().join(format!("size-{name}")));
             let added = |name, of: fn(&Elf) -> u64| of(&program(name)) - of(&program("nothing"));
             if name == ENGINE {
-                let caller = added("retry", |elf| elf.symbol_bytes("main"));
+                let caller = added("retry", Elf::main_bytes);
                 return added("retry", Elf::flash_bytes) - caller;
             }
             if matches!(name, "store" | "store-async") {
