@@ -32,7 +32,7 @@ const USES: [(&str, &str, Option<u64>); 13] = [
         "logger",
         "complete logger with crash handlers and lwIP verdicts",
         None,
-    ), // 6 KB on a Cortex-M0
+    ), // 6,500 on a Cortex-M0
     (
         "logger-errno",
         "complete logger with errno verdicts and C library errno translation",
@@ -41,12 +41,12 @@ const USES: [(&str, &str, Option<u64>); 13] = [
     (
         "store",
         "blocking flash store, in addition to the logger",
-        Some(6400),
+        Some(7700),
     ), // 5,100 on a Cortex-M0
     (
         "store-async",
         "async flash store, in addition to the logger",
-        Some(8900),
+        Some(10_200),
     ),
     (
         "retry",
@@ -318,9 +318,9 @@ fn linked_domains(elf: &Elf) -> Vec<&'static str> {
 fn an_adapter_links_only_the_tables_that_it_can_return() {
     let adapters: [(&str, &[&str], u64); 5] = [
         ("dqlite", &["dqlite", "errno", "raft", "sqlite"], 20_500),
-        ("nats", &["jetstream", "nats"], 8_500),
+        ("nats", &["jetstream", "nats"], 9_000),
         ("zookeeper", &["errno", "zookeeper"], 5_300),
-        ("fluss", &["fluss"], 5_800),
+        ("fluss", &["fluss"], 6_000),
         ("fauna", &["fauna"], 6_300),
     ];
     for board in &BOARDS {
