@@ -6,6 +6,7 @@ addresses. The number is 0 if gdb does not reach `main`, as in an epilogue that 
 """
 
 import os
+import re
 
 import gdb
 
@@ -15,6 +16,7 @@ XPSR_IS_PADDED = 1 << 9
 ILLEGAL_INSTRUCTION = 2
 ARM_REGISTERS, RISCV_REGISTERS = {"sp": 13, "lr": 14, "pc": 15}, {"pc": 32}
 MAX_DEPTH = 50
+BRANCH_TO_FUNCTION = re.compile(r"b(?:\.[nw])?\s+(0x\w+) <(?!.*\+\d+>$)")
 
 
 def run(command):
@@ -39,6 +41,17 @@ def assign(registers):
 
 def symbol_at(address):
     return gdb.execute(f"info symbol {address}", to_string=True).split()[0]
+
+
+def follow_tail_call():
+    """Takes a tail call, which leaves the callers unchanged.
+
+    Thumb code has no call frame information for its epilogues, so after the `pop` that precedes
+    such a call, gdb would skip a caller.
+    """
+    (instruction,) = gdb.newest_frame().architecture().disassemble(register("pc"))
+    if branch := BRANCH_TO_FUNCTION.match(instruction["asm"]):
+        assign({"pc": int(branch[1], 16)})
 
 
 def callers():
@@ -80,6 +93,7 @@ for _ in range(4 * wanted):
         run(f"set $mcause = {ILLEGAL_INSTRUCTION}")
         interrupted, fault = {"pc": register("mepc")}, {"pc": register("pc")}
     assign(interrupted)
+    follow_tail_call()
     depth, frames = callers()
     unwound += depth != 0
     print("frames", interrupted["pc"], depth, *frames)
