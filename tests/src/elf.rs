@@ -1,6 +1,7 @@
 //! Inspects the sections and symbols of ELF files.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::path::Path;
 
 use object::read::elf::ElfSection32;
@@ -81,6 +82,14 @@ impl Elf {
             .symbols()
             .filter(|symbol| symbol.name().is_ok_and(is_main));
         named.map(|symbol| symbol.size()).sum()
+    }
+
+    /// Returns the addresses of a function, or an empty range if the program does not have it.
+    pub fn addresses(&self, function: &str) -> Range<u64> {
+        self.0.symbol_by_name(function).map_or(0..0, |symbol| {
+            let start = symbol.address() & !1; // without the Thumb bit
+            start..start + symbol.size()
+        })
     }
 
     /// Returns whether a string occurs in flash.

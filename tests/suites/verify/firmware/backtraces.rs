@@ -12,6 +12,7 @@ use derrno_tests::block;
 use derrno_tests::board::{BOARDS, Board, check_measured};
 use derrno_tests::c::vendor;
 use derrno_tests::cargo::crate_source;
+use derrno_tests::elf::Elf;
 use derrno_tests::workspace::{embedded_tools, prepared, root, run, scratch, stdout};
 use serde_json::Value;
 
@@ -26,6 +27,10 @@ const GDB_SAMPLES: usize = 100;
 /// The share of the first 12 callers that must be shown: on average for Lua, and in each program.
 const MIN_MEAN_PERCENT: usize = 90;
 const MIN_SHOWN_PERCENT: usize = 75;
+
+/// A division helper in Rust's runtime, written in assembly. It makes a call without setting the
+/// frame pointer.
+const FRAMELESS_HELPER: &str = "__aeabi_uidivmod";
 
 /// What is counted of the callers of each crash.
 const DEPTHS: [usize; 2] = [4, 12];
@@ -43,8 +48,9 @@ struct Score {
 impl Score {
     /// Each line of `truth` has the site, the number of callers up to `main`, and the return
     /// addresses. If `is_complete`, it has all of them. A site of 0 was lost in an overflow.
-    fn new(crashes: &[Value], truth: &[&str], is_complete: bool) -> Score {
+    fn new(elf: &Path, crashes: &[Value], truth: &[&str], is_complete: bool) -> Score {
         assert_eq!(crashes.len(), truth.len());
+        let frameless = Elf::read(elf).addresses(FRAMELESS_HELPER);
         let mut score = Score::default();
         for (crash, line) in crashes.iter().zip(truth) {
             let numbers = line
@@ -65,8 +71,10 @@ impl Score {
             let shown =
                 Vec::from_iter(frames.filter_map(|frame| Some(frame["address"].as_u64()? + 1)));
             // Without a site, a function that has not set its frame pointer yet hides its caller.
-            let skips_one = site == 0 && real[1..].starts_with(&shown);
-            let is_start = real.starts_with(&shown) || skips_one;
+            // If that caller never sets one, the next caller is hidden too.
+            let hidden = || 1 + usize::from(frameless.contains(&real[0]));
+            let skips_hidden = site == 0 && real[hidden()..].starts_with(&shown);
+            let is_start = real.starts_with(&shown) || skips_hidden;
             if !is_start && (is_complete || !shown.starts_with(real)) {
                 score
                     .wrong
@@ -105,7 +113,7 @@ fn against_shadow_stack(elf: &Path, samples: usize, mode: &str) -> [Score; 2] {
         .flat_map(|(sequence, record)| Record { sequence, ..record }.to_frame());
     std::fs::write(&dumps[1], Vec::from_iter(frames)).expect("the directory is writable");
     [(&dumps[0], &["--ram"][..]), (&dumps[1], &[])]
-        .map(|(log, options)| Score::new(&decode(elf, log, options), &truth, true))
+        .map(|(log, options)| Score::new(elf, &decode(elf, log, options), &truth, true))
 }
 
 fn against_gdb(board: &Board, elf: &Path) -> Score {
@@ -127,7 +135,7 @@ fn against_gdb(board: &Board, elf: &Path) -> Score {
             .lines()
             .filter_map(|line| line.strip_prefix("frames ")),
     );
-    Score::new(&decode(elf, &serial, &[]), &truth, false)
+    Score::new(elf, &decode(elf, &serial, &[]), &truth, false)
 }
 
 /// The builds of the Rust workload.
