@@ -92,7 +92,7 @@ pub(super) fn as_recommended(board: &Board, name: &str) -> PathBuf {
     with_debug_info(board, name, board.target.starts_with("riscv"))
 }
 
-/// Frame pointers apply to every crate, so forcing them costs another build of `core`.
+/// Frame pointers apply to every crate, so forcing them costs another build of the dependencies.
 pub(super) fn with_debug_info(board: &Board, name: &str, force_frame_pointers: bool) -> PathBuf {
     let flip_link = prepared("tools/bin/flip-link", "setup-verify");
     let mut path = std::env::var_os("PATH").expect("PATH is set");
