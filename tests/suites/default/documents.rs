@@ -68,6 +68,36 @@ fn readme_excerpts_match_their_sources() {
     }
 }
 
+/// `make verify` compares the guide's tables with the programs that they describe.
+#[test]
+fn readme_costs_are_those_in_the_measured_tables() {
+    let guide = read("docs/FIRMWARE-REFERENCE.md");
+    let on_cortex_m0 = |label: &str| {
+        let (before, row) = guide.split_once(&format!("\n| {label} | ")).expect(label);
+        let (_, table) = before.rsplit_once("-->\n").expect("a measured table");
+        let target = table.split(" | ").nth(1);
+        assert_eq!(target, Some("thumbv6m-none-eabi"), "{label}");
+        row.split(' ').next().expect("a cell")
+    };
+    let measured = [
+        ("classify ZooKeeper codes", "bytes"),
+        ("classify a ZooKeeper code", "instructions"),
+        (
+            "complete logger with crash handlers and lwIP verdicts",
+            "bytes",
+        ),
+    ]
+    .map(|(label, unit)| [on_cortex_m0(label), unit]);
+
+    let readme = read("README.md").replace([',', '.'], "");
+    let (introduction, _) = readme.split_once("\n## ").expect("a section");
+    let words = Vec::from_iter(introduction.split_whitespace());
+    let costs = words
+        .windows(2)
+        .filter(|pair| matches!(pair[1], "bytes" | "instructions"));
+    assert_eq!(Vec::from_iter(costs), measured);
+}
+
 #[test]
 fn readme_call_is_from_the_tested_guide() {
     let (readme, guide) = (read("README.md"), read("docs/PYTHON.md"));
