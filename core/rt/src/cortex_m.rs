@@ -125,7 +125,8 @@ pub fn interrupted() -> Fault {
             // The link register is the first word that a function pushes.
             let mut sp = slot + 4;
             // SAFETY: reading PSP has no side effects, and the processor has pushed its frame to
-            // the stack that EXC_RETURN names.
+            // the stack that EXC_RETURN names. This assumes that the frame pointers are intact:
+            // otherwise they may lead to a word that only looks like an EXC_RETURN.
             unsafe {
                 if link & USED_PROCESS_STACK != 0 {
                     core::arch::asm!("mrs {}, PSP", out(reg) sp, options(nomem, nostack));
