@@ -101,7 +101,8 @@ mod worker {
 
     #[link(wasm_import_module = "env")]
     unsafe extern "C" {
-        /// Writes at most `length` bytes to `to`, and returns their number; see page/worker.js.
+        /// Writes at most `length` bytes to `to`, and returns the number written. It is defined in
+        /// page/worker.js.
         fn read(to: *mut u8, length: usize) -> usize;
     }
 
