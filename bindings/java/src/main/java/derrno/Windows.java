@@ -98,7 +98,7 @@ final class Windows {
         return new Stop(
                 StopReason.DEDUP_WINDOW,
                 "the stream's window could not be read; the server may be down; if it was up, "
-                        + "set `withDedupWindow`, or, unless the subject is mapped, permit "
+                        + "call `withDedupWindow`, or, unless the subject is mapped, permit "
                         + "$JS.API.STREAM.NAMES and $JS.API.STREAM.INFO.*",
                 failure);
     }
