@@ -11,7 +11,8 @@ const TIE: f64 = 1.05;
 /// Returns the contents of RESULTS.md.
 pub(crate) fn page(results: &[Measurement]) -> String {
     format!(
-        "# Benchmark results\n\nThe counts are cases. A retry decision has no latency.\n\n{}\n\
+        "# Benchmark results\n\nThe counts are cases. \
+         Retry decisions are measured only by throughput.\n\n{}\n\
          ![Time per lookup by table size, for derrno and its alternatives](lookup.svg)\n\n\
          `make bench OPTIONS='--save benches'` wrote this page; do not edit it.\n\
          [The tutorial](../docs/BENCHMARKS.md) explains the rows, the columns and the method.\n\n{}",
