@@ -233,6 +233,14 @@ fn an_errno_name_overrides_the_number_of_another_platform() {
 }
 
 #[test]
+fn an_errno_number_is_kept_before_a_remark_in_parentheses() {
+    for remark in ["(EAI_AGAIN)", "(EAGAIN retries exhausted)"] {
+        let line = format!("Error write errno=104 {remark}");
+        assert_scanned(&line, "errno:ECONNRESET", Effect::MAYBE_APPLIED);
+    }
+}
+
+#[test]
 fn an_errno_number_that_agrees_with_its_name_keeps_its_context() {
     let line = "connect: errno 111 (ECONNREFUSED)";
     assert_scanned(line, "errno:ECONNREFUSED", Effect::NOT_APPLIED);

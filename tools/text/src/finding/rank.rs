@@ -44,18 +44,20 @@ pub(crate) fn rank(text: &[u8], mut all: Vec<Finding>) -> Vec<Finding> {
 /// `errno 116 (ETIMEDOUT)`, the number is not Linux's. A number that agrees with the name is kept,
 /// because it may have a context that the name lacks.
 fn drop_foreign_errno_numbers(text: &[u8], all: &mut Vec<Finding>) {
-    let errno = |finding: &Finding, evidence| {
-        let code = finding.code().filter(|_| finding.evidence == evidence)?;
-        (code.table_domain().system() == "errno").then(|| code.code())
+    let is_in_parentheses = |name: &&Finding| {
+        let before = text.get(..name.span.start).unwrap_or_default();
+        before.ends_with(b" (") && text.get(name.span.end) == Some(&b')')
     };
-    let names: BTreeMap<_, _> = (all.iter())
-        .filter_map(|name| Some((name.span.start, errno(name, Evidence::Name)?)))
-        .filter(|(start, _)| matches!(text.get(..*start), Some([.., b'0'..=b'9', b' ', b'('])))
+    let names: BTreeMap<_, _> = (all.iter().filter(|name| name.evidence == Evidence::Name))
+        .filter(is_in_parentheses)
+        .filter_map(|name| Some((name.span.start, name.code()?.code())))
+        .filter(|(_, code)| code.domain() == Domain::ERRNO)
         .collect();
     all.retain(|number| {
+        let is_bare = number.evidence == Evidence::Number && number.confidence != Confidence::Sure;
+        let errno = (number.code()).filter(|code| code.table_domain().system() == "errno");
         let name = names.get(&(number.span.end + " (".len()));
-        let codes = errno(number, Evidence::Number).zip(name);
-        number.confidence == Confidence::Sure || codes.is_none_or(|(code, name)| code == *name)
+        !is_bare || errno.zip(name).is_none_or(|(code, name)| code.is(*name))
     });
 }
 
