@@ -307,8 +307,7 @@ async def buffer_full(subject):
         nc = await connect(
             port=relay.port, reconnect_time_wait=0.1, pending_size=100, max_reconnect_attempts=-1
         )
-        with relay.partitioned(lambda _: True):
-            relay.cut()
+        with relay.rejecting():
             await until("the connection is lost", lambda: not nc.is_connected)
             code = await caught(nc.publish(subject, b"x" * 200))
         await until("the client reconnects", lambda: nc.is_connected)
