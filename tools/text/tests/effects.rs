@@ -233,6 +233,18 @@ fn an_errno_name_overrides_the_number_of_another_platform() {
 }
 
 #[test]
+fn a_failed_connect_does_not_hide_a_send_with_the_number_of_another_platform() {
+    for connect in ["connect: Connection timed out", "connect: errno 110"] {
+        for send in ["send errno 60 (ETIMEDOUT)", "send errno 116 (ETIMEDOUT)"] {
+            for line in [format!("{send}; {connect}"), format!("{connect}; {send}")] {
+                let effect = recognize(&line)[0].verdict().effect();
+                assert_eq!(effect, Effect::MAYBE_APPLIED, "{line}");
+            }
+        }
+    }
+}
+
+#[test]
 fn an_errno_number_is_kept_before_a_remark_in_parentheses() {
     for remark in ["(EAI_AGAIN)", "(EAGAIN retries exhausted)"] {
         let line = format!("Error write errno=104 {remark}");

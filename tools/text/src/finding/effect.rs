@@ -3,6 +3,8 @@
 //! An event can describe several attempts. If one of them may have been applied, it does not matter
 //! that a later one was rejected, or which of them ranks first.
 
+use std::collections::BTreeSet;
+
 use derrno::{Domain, Kind, Status};
 
 use crate::finding::{Confidence, Evidence, Finding, Origin, Worst, worsen};
@@ -13,8 +15,13 @@ const MAX_GAP: usize = 20;
 
 /// Gives the effect of the event to its first finding and to those beside it. `ranked` holds the
 /// reported findings, and `all` holds every match, including those that the ranking merged or
-/// dropped.
-pub(crate) fn spread_worst(text: &[u8], ranked: &mut [Finding], all: &[Finding]) {
+/// dropped. A finding that starts at an offset in `separate` always counts as an error of its own.
+pub(crate) fn spread_worst(
+    text: &[u8],
+    ranked: &mut [Finding],
+    all: &[Finding],
+    separate: &BTreeSet<usize>,
+) {
     let Some(best) = ranked.first().cloned() else {
         return;
     };
@@ -24,7 +31,8 @@ pub(crate) fn spread_worst(text: &[u8], ranked: &mut [Finding], all: &[Finding])
     };
     for finding in ranked.iter().chain(all) {
         let verdict = worsen(worst.verdict, finding.meaning.logged_verdict());
-        if verdict != worst.verdict && is_an_error(text, finding, ranked, all) {
+        let is_separate = separate.contains(&finding.span.start);
+        if verdict != worst.verdict && (is_separate || is_an_error(text, finding, ranked, all)) {
             let meaning = finding.meaning;
             worst = Worst { meaning, verdict };
         }

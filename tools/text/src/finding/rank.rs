@@ -1,7 +1,7 @@
 //! Collects and ranks the findings in a line.
 
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::LazyLock;
 
@@ -14,7 +14,7 @@ use crate::syntax::line::has_any;
 
 /// Returns the best finding for each code and notice among `all` the matches in `text`, ranked.
 pub(crate) fn rank(text: &[u8], mut all: Vec<Finding>) -> Vec<Finding> {
-    drop_foreign_errno_numbers(text, &mut all);
+    let separate = drop_foreign_errno_numbers(text, &mut all);
     if all.len() < 2 {
         return all;
     }
@@ -35,7 +35,7 @@ pub(crate) fn rank(text: &[u8], mut all: Vec<Finding>) -> Vec<Finding> {
     drop_redundant(&mut found);
     drop_sqlite_siblings(&mut found);
     sort_root_cause_first(text, &mut found);
-    spread_worst(text, &mut found, &all);
+    spread_worst(text, &mut found, &all, &separate);
     doubt_shared_texts(&mut found);
     found
 }
@@ -43,7 +43,9 @@ pub(crate) fn rank(text: &[u8], mut all: Vec<Finding>) -> Vec<Finding> {
 /// Drops a bare errno number if the name in parentheses after it belongs to another code. In
 /// `errno 116 (ETIMEDOUT)`, the number is not Linux's. A number that agrees with the name is kept,
 /// because it may have a context that the name lacks.
-fn drop_foreign_errno_numbers(text: &[u8], all: &mut Vec<Finding>) {
+///
+/// Returns the offsets of the names whose number was dropped.
+fn drop_foreign_errno_numbers(text: &[u8], all: &mut Vec<Finding>) -> BTreeSet<usize> {
     let is_in_parentheses = |name: &&Finding| {
         let before = text.get(..name.span.start).unwrap_or_default();
         before.ends_with(b" (") && text.get(name.span.end) == Some(&b')')
@@ -53,12 +55,13 @@ fn drop_foreign_errno_numbers(text: &[u8], all: &mut Vec<Finding>) {
         .filter_map(|name| Some((name.span.start, name.code()?.code())))
         .filter(|(_, code)| code.domain() == Domain::ERRNO)
         .collect();
-    all.retain(|number| {
+    let dropped = all.extract_if(.., |number| {
         let is_bare = number.evidence == Evidence::Number && number.confidence != Confidence::Sure;
         let errno = (number.code()).filter(|code| code.table_domain().system() == "errno");
         let name = names.get(&(number.span.end + " (".len()));
-        !is_bare || errno.zip(name).is_none_or(|(code, name)| code.is(*name))
+        is_bare && errno.zip(name).is_some_and(|(code, name)| !code.is(*name))
     });
+    dropped.map(|number| number.span.end + " (".len()).collect()
 }
 
 /// Lowers the confidence in a message that several rows of a system share, because it cannot tell
