@@ -1,4 +1,5 @@
-//! Resets a board while it logs a hang, and measures how long that takes.
+//! Resets a board while it logs a hang, and measures how long that takes. Also logs a hang from
+//! outside a handler.
 
 use std::path::Path;
 
@@ -68,4 +69,15 @@ fn an_early_reset_loses_only_the_callers_of_a_hang() {
     println!("{table}");
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 10);
     check_measured("docs/FIRMWARE-REFERENCE.md", "watchdog", &table, near);
+}
+
+#[test]
+fn a_negative_number_on_the_stack_is_not_taken_for_an_interrupt() {
+    for board in &BOARDS[..3] {
+        let elf = as_recommended(board, "frame_pointer");
+        let mut hangs = records(&board.run(&elf).serial);
+        hangs.retain(|record| record.status.code() == boot::WATCHDOG);
+        let sites = Vec::from_iter(hangs.iter().map(|hang| hang.site));
+        assert_eq!(sites, [0], "{}", board.machine);
+    }
 }
