@@ -33,6 +33,7 @@
 // vendor: end
 
 #include <atomic>
+#include <cstdint>
 #include <stdexcept>
 #include <string>
 #include <system_error>
