@@ -118,7 +118,7 @@ setup-verify: setup-test setup-servers ## install the dependencies of `make veri
 	@$(SETUP) --into $(FIRMWARE)/lua lua-source
 	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node printers)) \
 		$(TOOLS)/bin/defmt-print $(TOOLS)/bin/flip-link $(MQTT)/upstream.a site $(CLIB)/THIRD-PARTY-LICENSES \
-		$(BUILD)/conda/done $(BUILD)/renode/done
+		$(BUILD)/conda/done $(BUILD)/gxx/done $(BUILD)/renode/done
 	@$(FREERTOS) sources
 	$(BUILD)/fleet/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
 	$(CARGO) build -q -p derrno-cli --all-features
@@ -159,7 +159,7 @@ $(BUILD)/printers/done: systems/packages.toml | $(PYTHON)/done
 	touch $@
 
 # These tools are installed as prebuilt binaries, because they would take minutes to compile.
-$(BUILD)/conda/done $(BUILD)/renode/done: $(BUILD)/%/done: tests/setup/%.txt
+$(BUILD)/conda/done $(BUILD)/gxx/done $(BUILD)/renode/done: $(BUILD)/%/done: tests/setup/%.txt
 	@command -v micromamba > /dev/null || \
 		{ echo "$$(echo $$(cat $<)) must be installed from conda-forge: install micromamba (see mamba.readthedocs.io) and put it on the PATH" >&2; exit 1; }
 	rm -rf $(@D)

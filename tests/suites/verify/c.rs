@@ -7,10 +7,37 @@ use std::sync::Mutex;
 use derrno::Domain;
 use derrno_tests::c::{
     SANITIZE, STANDARDS, WARNINGS, archive, check_cpp, check_shared_library, compile,
-    inline_lookups, linked,
+    inline_lookups, linked, vendor, vendor_exactly, write,
 };
 use derrno_tests::catalog::code_count;
-use derrno_tests::workspace::{root, run, scratch, stdout};
+use derrno_tests::workspace::{prepared, root, run, scratch, stdout};
+
+/// The standard headers of GCC 14 include less than those of Debian's GCC 12, which hide a missing
+/// `<cstdint>`. Each header is compiled alone, because an earlier one could hide it too.
+#[test]
+fn each_cpp_header_compiles_alone_with_gcc_14() {
+    let out = scratch("cpp-alone");
+    let arguments = "dqlite --cpp --retry";
+    let split = vendor(&out.join("split"), arguments);
+    // This copy has both headers in one file.
+    let amalgamated = vendor_exactly(&out.join("amalgamated"), arguments);
+    for (directory, header) in [
+        (&root("include"), "derrno.hpp"),
+        (&root("include"), "derrno/retry.hpp"),
+        (&split, "derrno.hpp"),
+        (&split, "derrno/retry.hpp"),
+        (&amalgamated, "derrno.hpp"),
+    ] {
+        write(&out, &[("alone.cpp", &format!("#include <{header}>\n"))]);
+        for standard in ["-std=c++11", "-std=c++17"] {
+            run(Command::new(prepared("gxx/bin/g++", "setup-verify"))
+                .args(WARNINGS)
+                .args([standard, "-fsyntax-only", "-I"])
+                .arg(directory)
+                .arg(out.join("alone.cpp")));
+        }
+    }
+}
 
 #[test]
 fn the_error_categories_work_with_boost() {
