@@ -52,7 +52,14 @@ fn headers_compile_without_warnings_under_strict_flags() {
             ),
         ],
     );
-    let everything = ["-Weverything", "-Wno-padded", "-Werror"];
+    let everything = [
+        "-Weverything",
+        "-Wno-padded",
+        // Clang 19 warns about all pointer arithmetic, and Clang 14 does not know that warning.
+        "-Wno-unsafe-buffer-usage",
+        "-Wno-unknown-warning-option",
+        "-Werror",
+    ];
     let in_cpp = [
         "-Wno-c++98-compat",
         "-Wno-c++98-compat-pedantic",
