@@ -42,16 +42,21 @@ fmt: ## format the Rust, C, C++, Python, Java and Go sources
 	$(call format_java,--replace)
 	gofmt -w $$(git ls-files '*.go')
 
+# A new lint must not fail a user's tests, so lints are errors only with the workspace's `rust-version`. With other versions
+# they are capped, because some are errors by default. Cargo has the major and minor version of its toolchain's compiler.
+LINT_RUST = $(shell sed -n 's/^rust-version = "\([0-9]*\.[0-9]*\).*/\1/p' Cargo.toml)
+LINT_FLAGS = $(if $(filter $(LINT_RUST).%,$(shell $(CARGO) --version)),-D warnings,--cap-lints warn)
+
 test: ## run `cargo test`, the lints, and the tests for C, C++, Python, one board, dqlite, NATS and ZooKeeper
 	$(STEP) setup-test $(MAKE) --no-print-directory setup-test
 	$(CARGO) fmt --all --check
 	$(FORMAT_C) --dry-run --Werror
 	$(RUFF) format --check
 	$(RUFF) check
-	$(STEP) clippy $(CARGO) clippy -q --workspace --all-targets --all-features -- -D warnings
+	$(STEP) clippy $(CARGO) clippy -q --workspace --all-targets --all-features -- $(LINT_FLAGS)
 	@# --all-targets omits the suites that have `test = false`.
-	$(STEP) 'clippy, other suites' $(CARGO) clippy -q --workspace --test '*' --all-features -- -D warnings
-	RUSTDOCFLAGS="-D warnings" $(STEP) rustdoc $(CARGO) doc -q --workspace --no-deps --all-features
+	$(STEP) 'clippy, other suites' $(CARGO) clippy -q --workspace --test '*' --all-features -- $(LINT_FLAGS)
+	RUSTDOCFLAGS="$(LINT_FLAGS)" $(STEP) rustdoc $(CARGO) doc -q --workspace --no-deps --all-features
 	$(STEP) 'cargo test' $(TEST)
 	$(STEP) '$(TEST_SUITES)' $(TEST) $(TEST_SUITES:%=--test=%)
 	$(STEP) 'live, Debian' $(LIVE) $(TEST_SYSTEMS:%=systems::%::)
