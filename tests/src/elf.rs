@@ -134,7 +134,7 @@ impl Elf {
             .section_index()
             .and_then(|index| self.0.section_by_index(index).ok());
         let code = section.and_then(|section| section.data_range(at, symbol.size()).ok()?);
-        let mut code = code.expect("a function has code").chunks_exact(2);
+        let mut code = code.expect("a function has code").as_chunks().0.iter();
         let arm = self.0.architecture() == object::Architecture::Arm;
         // Mapping symbols mark where literal data starts and where code resumes.
         let mapping_symbols = self
@@ -151,9 +151,7 @@ impl Elf {
             .collect();
         let mut instructions = 0;
         while at < end {
-            let half = code
-                .next()
-                .map_or(0, |half| u16::from_le_bytes([half[0], half[1]]));
+            let half = code.next().map_or(0, |half| u16::from_le_bytes(*half));
             let is_wide = if arm {
                 half >> 11 >= 0b11101
             } else {

@@ -96,6 +96,7 @@ mod hashed {
     static ROWS: [u16; LEN] = FILLED.1;
 
     /// Copies the verdict and the row of each code from its domain's own tables.
+    #[allow(clippy::large_const_arrays, reason = "used only at compile time")]
     const FILLED: ([(i32, u32); PADDED_LEN], [u16; LEN]) = {
         let (mut slots, mut rows, mut run) = ([(0, 0); PADDED_LEN], [NONE; LEN], 0);
         while run < RUNS.len() {

@@ -42,8 +42,9 @@ impl Encoding {
     fn detect(head: &[u8]) -> Option<Encoding> {
         // Without a byte order mark, UTF-16 is recognized by its ASCII characters.
         let is_utf16 = |low: usize| {
-            let ascii = head
-                .chunks_exact(2)
+            let (units, _) = head.as_chunks::<2>();
+            let ascii = units
+                .iter()
                 .filter(|unit| unit[low] >= b'\t' && unit[1 - low] == 0)
                 .count();
             ascii >= 4 && ascii * 3 > head.len()
