@@ -169,20 +169,26 @@ pub fn cross_cargo(triple: &str, subcommand: &str) -> Command {
 }
 
 /// Like [`block::check`], for a table that depends on the Rust compiler. The guides give the figures
-/// of rustup's toolchain, so with the fallback in tests/setup/cross-cargo, this only prints a note.
+/// for the workspace's `rust-version` with rustup's targets. With another version, or with the
+/// fallback in tests/setup/cross-cargo, this only prints a note.
 pub fn check_measured(path: &str, name: &str, table: &str, matches: impl Fn(&str, &str) -> bool) {
+    const GUIDE_VERSION: &str = env!("CARGO_PKG_RUST_VERSION");
+    let compiler = stdout(Command::new("rustc").arg("--version"));
     let mut has_targets = Command::new(root("tests/setup/cross-cargo"));
     has_targets
         .arg("--has")
         .args(BOARDS.iter().map(|board| board.target));
-    if has_targets.status().expect("the script runs").success() {
-        block::check(path, name, table, matches);
+    let reason = if !compiler.starts_with(&format!("rustc {GUIDE_VERSION}")) {
+        &format!("its figures are for Rust {GUIDE_VERSION}")
+    } else if !has_targets.status().expect("the script runs").success() {
+        "rustup's targets are missing"
     } else {
-        let note = format!("{path}, {name}: not compared, because rustup's targets are missing\n");
-        // The test harness would hide the output of `eprintln!`.
-        let written = std::io::stderr().write_all(note.as_bytes());
-        written.expect("stderr is writable");
-    }
+        return block::check(path, name, table, matches);
+    };
+    let note = format!("{path}, {name}: not compared, because {reason}\n");
+    // The test harness would hide the output of `eprintln!`.
+    let written = std::io::stderr().write_all(note.as_bytes());
+    written.expect("stderr is writable");
 }
 
 /// Builds libderrno.a for another target and returns its path.
