@@ -216,7 +216,7 @@ pub use convert::as_numbers;
 ///
 /// # Instances
 ///
-/// The logger merges repeats of a code from one line, and keeps only the first values. To tell
+/// The logger merges repeats of a code from one call site, and keeps only the first values. To tell
 /// parts of one type apart, such as doors, mark the part's number `#[derrno(instance)]`. Each
 /// instance then has its own record, and takes its own slot in the journal.
 ///
