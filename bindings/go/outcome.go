@@ -18,7 +18,7 @@ const (
 	StopSessionLost    StopReason = "session_lost"    // The operation lacks OpNewSession.
 	StopConflict       StopReason = "conflict"        // The operation lacks OpTransaction or OpRereads.
 	StopInvalidOptions StopReason = "invalid_options" // The Request is invalid, so nothing was sent.
-	StopDedupWindow    StopReason = "dedup_window"    // The server may have forgotten the key.
+	StopDedupWindow    StopReason = "dedup_window"    // The server might not recognize a resend.
 	StopDeadline       StopReason = "deadline"        // No time was left for another attempt.
 	StopCancelled      StopReason = "cancelled"       // The context was cancelled.
 	StopBudget         StopReason = "budget"          // The Budget denied a retry.
@@ -31,7 +31,7 @@ var stopMessages = map[StopReason]string{
 	StopSessionLost:    "a lost session is retried only with OpNewSession",
 	StopConflict:       "a conflict is retried only with OpTransaction or OpRereads",
 	StopInvalidOptions: "the request is invalid",
-	StopDedupWindow:    "the server may have forgotten the key",
+	StopDedupWindow:    "the server might not recognize a resend",
 	StopDeadline:       "no time is left before the deadline",
 	StopCancelled:      "the request was cancelled",
 	StopBudget:         "the retry budget is exhausted",

@@ -15,7 +15,7 @@
 #include "derrno.h"
 #undef DERRNO_SOURCE_
 // With another copy's header, this file would define that copy's symbols.
-#ifndef DERRNO_COPY_8245f290cdaa
+#ifndef DERRNO_COPY_4cbabaf07d92
 #error "derrno.h belongs to another copy of derrno; regenerate both files"
 #endif
 

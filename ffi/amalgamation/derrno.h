@@ -43,53 +43,53 @@
 //   such as (size_t)-1, has the same effect as a NULL pointer.
 // - A function that returns false leaves its output unchanged.
 // - Returned strings are static, NUL-terminated and never NULL.
-#if defined DERRNO_H && !defined DERRNO_COPY_8245f290cdaa
+#if defined DERRNO_H && !defined DERRNO_COPY_4cbabaf07d92
 #error "this source file already includes another copy of derrno; use each copy in its own files"
 #elif !defined DERRNO_H
 #define DERRNO_H
-#define DERRNO_COPY_8245f290cdaa
+#define DERRNO_COPY_4cbabaf07d92
 #define DERRNO_VENDORED 1
 #define DERRNO_VENDORED_DQLITE 1
 
 // Each symbol ends in a hash of this copy's contents, so a program can also link other copies.
-#define derrno_dqlite_classify derrno_dqlite_classify_8245f290cdaa
-#define derrno_sqlite_classify derrno_sqlite_classify_8245f290cdaa
-#define derrno_raft_classify derrno_raft_classify_8245f290cdaa
-#define derrno_from_dqlite_node derrno_from_dqlite_node_8245f290cdaa
-#define derrno_from_dqlite_client derrno_from_dqlite_client_8245f290cdaa
-#define derrno_ok derrno_ok_8245f290cdaa
-#define derrno_no_response derrno_no_response_8245f290cdaa
-#define derrno_with_text derrno_with_text_8245f290cdaa
-#define derrno_classify derrno_classify_8245f290cdaa
-#define derrno_lost_includes derrno_lost_includes_8245f290cdaa
-#define derrno_may_retry derrno_may_retry_8245f290cdaa
-#define derrno_domain derrno_domain_8245f290cdaa
-#define derrno_is derrno_is_8245f290cdaa
-#define derrno_version derrno_version_8245f290cdaa
-#define derrno_domain_name derrno_domain_name_8245f290cdaa
-#define derrno_kind_name derrno_kind_name_8245f290cdaa
-#define derrno_advice_name derrno_advice_name_8245f290cdaa
-#define derrno_effect_name derrno_effect_name_8245f290cdaa
-#define derrno_severity_name derrno_severity_name_8245f290cdaa
-#define derrno_origin_name derrno_origin_name_8245f290cdaa
-#define derrno_lost_name derrno_lost_name_8245f290cdaa
-#define derrno_name derrno_name_8245f290cdaa
-#define derrno_format derrno_format_8245f290cdaa
-#define derrno_doubt_message derrno_doubt_message_8245f290cdaa
-#define derrno_request_init derrno_request_init_8245f290cdaa
-#define derrno_request_outcome derrno_request_outcome_8245f290cdaa
-#define derrno_request_doubt derrno_request_doubt_8245f290cdaa
-#define derrno_request_stop_reason derrno_request_stop_reason_8245f290cdaa
-#define derrno_request_attempts derrno_request_attempts_8245f290cdaa
-#define derrno_request_lost derrno_request_lost_8245f290cdaa
-#define derrno_request_lost_leader derrno_request_lost_leader_8245f290cdaa
-#define derrno_request_missing_facts derrno_request_missing_facts_8245f290cdaa
-#define derrno_request_poll derrno_request_poll_8245f290cdaa
-#define derrno_request_report_success derrno_request_report_success_8245f290cdaa
-#define derrno_request_report_failure derrno_request_report_failure_8245f290cdaa
-#define derrno_request_report_verification derrno_request_report_verification_8245f290cdaa
-#define derrno_request_report_misuse derrno_request_report_misuse_8245f290cdaa
-#define derrno_request_cancel derrno_request_cancel_8245f290cdaa
+#define derrno_dqlite_classify derrno_dqlite_classify_4cbabaf07d92
+#define derrno_sqlite_classify derrno_sqlite_classify_4cbabaf07d92
+#define derrno_raft_classify derrno_raft_classify_4cbabaf07d92
+#define derrno_from_dqlite_node derrno_from_dqlite_node_4cbabaf07d92
+#define derrno_from_dqlite_client derrno_from_dqlite_client_4cbabaf07d92
+#define derrno_ok derrno_ok_4cbabaf07d92
+#define derrno_no_response derrno_no_response_4cbabaf07d92
+#define derrno_with_text derrno_with_text_4cbabaf07d92
+#define derrno_classify derrno_classify_4cbabaf07d92
+#define derrno_lost_includes derrno_lost_includes_4cbabaf07d92
+#define derrno_may_retry derrno_may_retry_4cbabaf07d92
+#define derrno_domain derrno_domain_4cbabaf07d92
+#define derrno_is derrno_is_4cbabaf07d92
+#define derrno_version derrno_version_4cbabaf07d92
+#define derrno_domain_name derrno_domain_name_4cbabaf07d92
+#define derrno_kind_name derrno_kind_name_4cbabaf07d92
+#define derrno_advice_name derrno_advice_name_4cbabaf07d92
+#define derrno_effect_name derrno_effect_name_4cbabaf07d92
+#define derrno_severity_name derrno_severity_name_4cbabaf07d92
+#define derrno_origin_name derrno_origin_name_4cbabaf07d92
+#define derrno_lost_name derrno_lost_name_4cbabaf07d92
+#define derrno_name derrno_name_4cbabaf07d92
+#define derrno_format derrno_format_4cbabaf07d92
+#define derrno_doubt_message derrno_doubt_message_4cbabaf07d92
+#define derrno_request_init derrno_request_init_4cbabaf07d92
+#define derrno_request_outcome derrno_request_outcome_4cbabaf07d92
+#define derrno_request_doubt derrno_request_doubt_4cbabaf07d92
+#define derrno_request_stop_reason derrno_request_stop_reason_4cbabaf07d92
+#define derrno_request_attempts derrno_request_attempts_4cbabaf07d92
+#define derrno_request_lost derrno_request_lost_4cbabaf07d92
+#define derrno_request_lost_leader derrno_request_lost_leader_4cbabaf07d92
+#define derrno_request_missing_facts derrno_request_missing_facts_4cbabaf07d92
+#define derrno_request_poll derrno_request_poll_4cbabaf07d92
+#define derrno_request_report_success derrno_request_report_success_4cbabaf07d92
+#define derrno_request_report_failure derrno_request_report_failure_4cbabaf07d92
+#define derrno_request_report_verification derrno_request_report_verification_4cbabaf07d92
+#define derrno_request_report_misuse derrno_request_report_misuse_4cbabaf07d92
+#define derrno_request_cancel derrno_request_cancel_4cbabaf07d92
 
 // A shared library exports none of these functions. The definitions are weak, so that the linker
 // merges identical copies.
@@ -875,11 +875,11 @@ DERRNO_API_ struct derrno_status derrno_from_dqlite_node(int rc);
 // argument finishes before the client's error code and message are read. It also rejects a 64-bit
 // `rv`, which usually means that the arguments were swapped.
 #ifdef __GNUC__
-#define derrno_from_dqlite_client_8245f290cdaa(rv, failure_code, message) \
+#define derrno_from_dqlite_client_4cbabaf07d92(rv, failure_code, message) \
     __extension__({ \
         (void)sizeof(char[sizeof(rv) <= sizeof(int) ? 1 : -1]); \
         const int derrno_rv_ = (rv); \
-        (derrno_from_dqlite_client_8245f290cdaa)(derrno_rv_, failure_code, message); \
+        (derrno_from_dqlite_client_4cbabaf07d92)(derrno_rv_, failure_code, message); \
     })
 #endif
 
@@ -905,7 +905,9 @@ enum derrno_stop_reason {
     // The request met a conflict or was rolled back; see DERRNO_OP_TRANSACTION and _REREADS.
     DERRNO_STOP_CONFLICT,
     DERRNO_STOP_INVALID_OPTIONS, // An option is invalid or contradicts another. Nothing was sent.
-    DERRNO_STOP_DEDUP_WINDOW, // A write in doubt has used up half of `dedup_window_ms`.
+    // A write is in doubt, and the server might not recognize a resend, for example because its key
+    // has used up half of `dedup_window_ms`, or because the window could not be read.
+    DERRNO_STOP_DEDUP_WINDOW,
     DERRNO_STOP_BUDGET // The budget denied a retry.
 };
 
@@ -1626,7 +1628,7 @@ static inline size_t derrno_result_format(char *buffer, size_t size, struct derr
         "the retry API was misused",
         "only a whole transaction, or a request that rereads, can be retried",
         "the retry options are invalid or contradict each other",
-        "the server may have forgotten the key",
+        "the server might not recognize a resend",
         "the retry budget is exhausted",
     };
     const enum derrno_outcome outcome = result.outcome;

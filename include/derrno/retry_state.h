@@ -24,7 +24,9 @@ enum derrno_stop_reason {
     // The request met a conflict or was rolled back; see DERRNO_OP_TRANSACTION and _REREADS.
     DERRNO_STOP_CONFLICT,
     DERRNO_STOP_INVALID_OPTIONS, // An option is invalid or contradicts another. Nothing was sent.
-    DERRNO_STOP_DEDUP_WINDOW, // A write in doubt has used up half of `dedup_window_ms`.
+    // A write is in doubt, and the server might not recognize a resend, for example because its key
+    // has used up half of `dedup_window_ms`, or because the window could not be read.
+    DERRNO_STOP_DEDUP_WINDOW,
     DERRNO_STOP_BUDGET // The budget denied a retry.
 };
 

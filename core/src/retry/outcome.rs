@@ -147,9 +147,11 @@ stop_reasons! {
     9 Conflict "conflict" "only a whole transaction, or a request that rereads, can be retried"
     /// The [options](super::Options) contradict each other. Nothing was sent.
     10 InvalidOptions "invalid_options" "the retry options are invalid or contradict each other"
-    /// A unique request is in doubt, and its key has used up half of the
-    /// [deduplication window](super::Options::dedup_window_ms).
-    11 DedupWindow "dedup_window" "the server may have forgotten the key"
+    /// A write is in doubt, and the server might not recognize a resend. In the retry loop, its key
+    /// has used up half of the [deduplication window](super::Options::dedup_window_ms). A
+    /// ready-made NATS call also stops if it cannot read the window, if a header could hide the
+    /// message's ID, or if an earlier copy of a key-value write may have expired.
+    11 DedupWindow "dedup_window" "the server might not recognize a resend"
     /// The [budget](super::Budget) denied a retry.
     12 Budget "budget" "the retry budget is exhausted"
 }

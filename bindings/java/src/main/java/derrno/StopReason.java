@@ -23,8 +23,8 @@ public enum StopReason {
     CONFLICT("only a whole transaction, or a request that rereads, can be retried"),
     /** The request stopped because the retry options are invalid or contradict each other. */
     INVALID_OPTIONS("the retry options are invalid or contradict each other"),
-    /** The request stopped because the server may have forgotten the key. */
-    DEDUP_WINDOW("the server may have forgotten the key"),
+    /** The request stopped because the server might not recognize a resend. */
+    DEDUP_WINDOW("the server might not recognize a resend"),
     /** The request stopped because the retry budget is exhausted. */
     BUDGET("the retry budget is exhausted");
 
