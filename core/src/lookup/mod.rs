@@ -339,8 +339,11 @@ impl Status {
         }
     }
 
-    /// Returns the verdict for the code, its context and the facts, in constant time. An unlisted
-    /// code gets its domain's fallback verdict.
+    /// Returns the verdict for the code, its context and the facts. An unlisted code gets its
+    /// domain's fallback verdict.
+    ///
+    /// This takes constant time for a built-in domain. For a custom domain, it searches the
+    /// registered tables, and then the rows of that domain's table.
     // Always inlined, so that firmware links only the tables of the domains that a status can have.
     #[inline(always)]
     #[must_use]
