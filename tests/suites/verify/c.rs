@@ -12,8 +12,8 @@ use derrno_tests::c::{
 use derrno_tests::catalog::code_count;
 use derrno_tests::workspace::{prepared, root, run, scratch, stdout};
 
-/// The standard headers of GCC 14 include less than those of Debian's GCC 12, which hide a missing
-/// `<cstdint>`. Each header is compiled alone, because an earlier one could hide it too.
+/// GCC 12's standard headers happen to include `<cstdint>`, and GCC 14's do not. Each header is
+/// compiled alone, because an earlier one could also hide a missing include.
 #[test]
 fn each_cpp_header_compiles_alone_with_gcc_14() {
     let out = scratch("cpp-alone");

@@ -93,7 +93,7 @@ domains!(zookeeper jetstream nats fluss raft nats_status dqlite sqlite);
 /// A table that is opaque to the optimizer, because `main` passes it to `black_box`.
 static WORDS: [AtomicU32; 256] = [const { AtomicU32::new(0) }; 256];
 
-/// The lower bound for a lookup: an array load with a clamped index.
+/// The baseline for a lookup: an array load with a clamped index.
 #[inline(never)]
 fn floor(_: Domain, native: i32) -> Verdict {
     Verdict::from_bits(WORDS[native.cast_unsigned().min(255) as usize].load(Relaxed))
